@@ -16,10 +16,10 @@ import (
 	"example.com/platform/autoscale-operator/test/builders"
 )
 
-// The rows of the acceptance table: min 2, max 20, 100 per replica, 2 replicas to
-// begin with, steps of 4 up and 1 down.
+// newAcceptanceHarness sets up the acceptance table: min 2, max 20, 100 per replica, 2 initial
+// replicas, steps of 4 up and 1 down.
 
-func accepted(t *testing.T) *harness {
+func newAcceptanceHarness(t *testing.T) *harness {
 	t.Helper()
 	h := newHarness(t)
 	h.deployment(2)
@@ -28,7 +28,7 @@ func accepted(t *testing.T) *harness {
 }
 
 func TestAcceptance_Total900IsRecommendedAs9AndReachedByTheStepsOfScaleUp(t *testing.T) {
-	h := accepted(t)
+	h := newAcceptanceHarness(t)
 	h.metrics.Value(900)
 
 	a := h.poll()
@@ -54,13 +54,13 @@ func TestAcceptance_Total900IsRecommendedAs9AndReachedByTheStepsOfScaleUp(t *tes
 }
 
 func TestAcceptance_Total10000ExceedsTheMaximumAndIsCappedAt20(t *testing.T) {
-	h := accepted(t)
+	h := newAcceptanceHarness(t)
 	h.metrics.Value(10000)
 
 	a := h.pollFor(2 * time.Minute)
 
 	assert.Equal(t, int32(20), h.replicas())
-	assert.Equal(t, int32(100), *a.Status.RecommendedReplicas, "the raw demand is told, not the cap")
+	assert.Equal(t, int32(100), *a.Status.RecommendedReplicas, "the recommendation is not capped")
 	assert.Equal(t, int32(20), *a.Status.DesiredReplicas)
 	h.requireCondition(a, v1alpha1.ConditionScalingLimited, metav1.ConditionTrue, scaling.RuleAtMaxReplicas)
 	assert.Len(t, h.events.take(scaling.RuleAtMaxReplicas), 1, "one event on the transition, none after it")
@@ -68,7 +68,7 @@ func TestAcceptance_Total10000ExceedsTheMaximumAndIsCappedAt20(t *testing.T) {
 }
 
 func TestAcceptance_Total0WaitsTheWindowAndThenGoesDownStepByStepTo2(t *testing.T) {
-	h := accepted(t)
+	h := newAcceptanceHarness(t)
 	h.metrics.Value(500)
 	h.pollFor(time.Minute)
 	require.Equal(t, int32(5), h.replicas())
@@ -130,9 +130,9 @@ func TestAcceptance_AnswersThatAreNoLoadAreNotTakenForZeroLoad(t *testing.T) {
 			assert.Zero(t, h.scaleWrites.Load())
 			message := h.requireCondition(a, v1alpha1.ConditionMetricsAvailable, metav1.ConditionFalse, tc.reason)
 			assert.Contains(t, message, `metric "load"`)
-			h.requireCondition(a, v1alpha1.ConditionReady, readyWithout(tc.reason), tc.reason)
+			h.requireCondition(a, v1alpha1.ConditionReady, readyWithoutMetrics(tc.reason), tc.reason)
 			h.requireCondition(a, v1alpha1.ConditionScalingLimited, metav1.ConditionTrue, scaling.RuleAllMetricsInvalid)
-			assert.Nil(t, a.Status.RecommendedReplicas, "nothing is recommended from nothing")
+			assert.Nil(t, a.Status.RecommendedReplicas, "no recommendation without a usable metric")
 			assert.Len(t, h.events.take(tc.reason), 1)
 
 			h.advance(15 * time.Second)
@@ -143,8 +143,8 @@ func TestAcceptance_AnswersThatAreNoLoadAreNotTakenForZeroLoad(t *testing.T) {
 	}
 }
 
-// readyWithout is Ready while no metric is usable: an outage is no fault of the object.
-func readyWithout(reason string) metav1.ConditionStatus {
+// readyWithoutMetrics returns the expected Ready status. A metrics outage leaves the object Ready.
+func readyWithoutMetrics(reason string) metav1.ConditionStatus {
 	if reason == v1alpha1.ReasonProfileNotFound {
 		return metav1.ConditionFalse
 	}
@@ -211,7 +211,7 @@ func TestAcceptance_FC6_APartialAnswerScalesUpButNotDown(t *testing.T) {
 func TestAcceptance_ADryRunUpdatesTheRecommendationAndWritesNothing(t *testing.T) {
 	h := newHarness(t)
 	h.deployment(2)
-	h.create(builders.HPA(h.namespace, "web", "web")) // a dry run may stand beside it
+	h.create(builders.HPA(h.namespace, "web", "web")) // a dry run may coexist with an HPA
 	h.create(h.autoscaler().DryRun().Obj())
 	h.metrics.Value(900)
 
@@ -241,7 +241,7 @@ func TestAcceptance_APausedAutoScalerKeepsItsClaimRecommendsAndDoesNotWrite(t *t
 
 	h.scaleByHand(5)
 	h.pollFor(time.Minute)
-	assert.Equal(t, int32(5), h.replicas(), "paused, the count is the person's")
+	assert.Equal(t, int32(5), h.replicas(), "a manual count is kept while paused")
 
 	h.edit(func(a *v1alpha1.AutoScaler) { a.Spec.Paused = false })
 	h.poll()
@@ -267,7 +267,7 @@ func TestAcceptance_ADeploymentRecreatedUnderTheSameNameIsConfirmedAgainAndItsWi
 	begin := h.clock.Now()
 	a := h.poll()
 	assert.Equal(t, second.UID, a.Status.TargetUID)
-	assert.Nil(t, a.Status.AppliedReplicas, "what was written to the old one is not this one's")
+	assert.Nil(t, a.Status.AppliedReplicas, "the old Deployment's applied count is cleared")
 	assert.Equal(t, second.UID, h.binding().Spec.TargetUID, "confirmed again")
 	assert.Equal(t, epoch, h.binding().Spec.Epoch, "the owner is the same")
 	for h.replicas() == 8 {

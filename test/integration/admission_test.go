@@ -53,7 +53,7 @@ func TestAdmissionClaimsTheBindingForTheObjectThatIsStored(t *testing.T) {
 	}
 }
 
-// test/race plays this with failures of the API server and of the operator.
+// test/race repeats this with API server and operator failures.
 func TestFC30_OfTwoCreationsAtOnceExactlyOneIsAdmitted(t *testing.T) {
 	h := newHarness(t)
 	profile := h.profile("total")
@@ -110,13 +110,13 @@ func TestFC37_WithTheOperatorDownOnlyChangesOfASpecWait(t *testing.T) {
 
 func TestFC37_WithTheOperatorDownAnUnchangedManifestApplies(t *testing.T) {
 	h := newHarness(t)
-	a, p := h.bare(), builders.MakeMetricProfile(h.namespace+"-applied").Obj()
+	a, p := h.minimalAutoScaler(), builders.MakeMetricProfile(h.namespace+"-applied").Obj()
 	a.Spec.Metrics[0].Behavior = &v1alpha1.Behavior{ToleranceUp: "0"}
 	a.Spec.Schedules = []v1alpha1.Schedule{{Name: "night", Start: "0 22 * * *", DurationSeconds: 3600, MaxReplicas: new(int32(5))}}
 	manifest := filepath.Join(t.TempDir(), "manifest.yaml")
 	var text []byte
 	for _, obj := range []client.Object{a, p} {
-		document, err := yaml.Marshal(plain(t, obj, func(map[string]any) {}).Object)
+		document, err := yaml.Marshal(toUnstructured(t, obj, func(map[string]any) {}).Object)
 		require.NoError(t, err)
 		text = append(append(text, "---\n"...), document...)
 	}
@@ -134,7 +134,7 @@ func TestFC37_WithTheOperatorDownAnUnchangedManifestApplies(t *testing.T) {
 	apply("--server-side", "--force-conflicts")
 }
 
-// The labels are those by which the charts of other operators exempt.
+// Other operators' charts use these labels to exempt objects from admission.
 func TestFC42_ALabelExemptsNobody(t *testing.T) {
 	labels := map[string]string{
 		"control-plane": "autoscale-operator", "autoscale.example.com/ignore": "true", "admission.gatekeeper.sh/ignore": "true",
@@ -145,12 +145,12 @@ func TestFC42_ALabelExemptsNobody(t *testing.T) {
 	require.NoError(t, admin.Get(t.Context(), client.ObjectKey{Name: h.namespace}, &ns))
 	ns.Labels = labels
 	h.update(&ns)
-	d, a, rival, hpa := builders.Deployment(h.namespace, "web", 2), h.autoscaler().Obj(), h.another("rival").Obj(), builders.HPA(h.namespace, "late", "web")
-	for _, obj := range []client.Object{d, a, rival, hpa} {
+	d, a, second, hpa := builders.Deployment(h.namespace, "web", 2), h.autoscaler().Obj(), h.autoscalerNamed("rival").Obj(), builders.HPA(h.namespace, "late", "web")
+	for _, obj := range []client.Object{d, a, second, hpa} {
 		obj.SetLabels(labels)
 	}
 	h.create(d, a)
-	assert.ErrorContains(t, admin.Create(t.Context(), rival), `AutoScaler "web" already scales`)
+	assert.ErrorContains(t, admin.Create(t.Context(), second), `AutoScaler "web" already scales`)
 	h.create(hpa)
 	h.requireCondition(h.poll(), v1alpha1.ConditionBound, metav1.ConditionFalse, v1alpha1.ReasonConflictingHPA)
 }
@@ -164,7 +164,7 @@ func TestFC41_ADryRunWritesNothingAndStillTellsTheConflict(t *testing.T) {
 
 	h.create(h.autoscaler().Obj())
 	before := h.bindings()
-	assert.ErrorContains(t, admin.Create(t.Context(), h.another("second").Obj(), client.DryRunAll), `AutoScaler "web" already scales`)
+	assert.ErrorContains(t, admin.Create(t.Context(), h.autoscalerNamed("second").Obj(), client.DryRunAll), `AutoScaler "web" already scales`)
 	moved := h.get("web")
 	moved.Spec.TargetRef.Name = "api"
 	require.NoError(t, admin.Update(t.Context(), moved, client.DryRunAll))
@@ -182,14 +182,14 @@ func TestFC41_AClaimWhoseObjectIsRefusedLaterIsReapedAfterTheGrace(t *testing.T)
 	quota.Status = corev1.ResourceQuotaStatus{Hard: none, Used: none} // no quota controller runs here
 	require.NoError(t, admin.Status().Update(t.Context(), quota))
 	require.Eventually(t, func() bool { return apierrors.IsForbidden(admin.Create(t.Context(), a.DeepCopy(), client.DryRunAll)) },
-		20*time.Second, 50*time.Millisecond, "the quota did not come into force")
+		20*time.Second, 50*time.Millisecond, "the quota did not take effect")
 
 	require.True(t, apierrors.IsForbidden(admin.Create(t.Context(), a)))
-	require.False(t, h.binding().Free(), "the claim was made before")
+	require.False(t, h.binding().Free(), "admission claims before the quota rejects")
 
 	result, err := h.reconcile("web")
 	require.NoError(t, err)
-	require.Positive(t, result.RequeueAfter, "within the grace its owner may still be stored")
+	require.Positive(t, result.RequeueAfter, "the owner may still be stored during the grace period")
 	require.False(t, h.binding().Free())
 	h.clock.SetTime(time.Now().Add(binding.GracePeriod + time.Second))
 	_, err = h.reconcile("web")
@@ -211,7 +211,7 @@ func TestCreatingANameThatExistsEndsInAlreadyExists(t *testing.T) {
 	assert.Equal(t, int64(1), h.binding().Spec.Epoch)
 }
 
-// A binding has the whole name of its Deployment.
+// A binding's name is the full name of its Deployment.
 func TestFC47_LongAndDottedNamesAreKeptWhole(t *testing.T) {
 	h := newHarness(t)
 	profile := h.profile("total")
@@ -228,7 +228,7 @@ func TestFC47_LongAndDottedNamesAreKeptWhole(t *testing.T) {
 		"a short one for a long Deployment":   {"short", long(253)[:250] + "xyz"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			d := builders.Deployment(h.namespace, "app", 2) // a label's value is shorter
+			d := builders.Deployment(h.namespace, "app", 2) // label values are limited to 63 characters
 			d.Name = tc.deployment
 			h.create(d, builders.MakeAutoScaler(h.namespace, tc.autoscaler).Target(tc.deployment).Metric("load", profile, "100").Obj())
 			h.pollNamed(tc.autoscaler)
@@ -252,23 +252,23 @@ func TestFC39_AdmissionAsksNoMetricSource(t *testing.T) {
 	assert.Zero(t, h.metrics.RequestCount())
 }
 
-// apply is a server-side apply of what is set.
+// apply applies the AutoScaler server-side.
 func (h *harness) apply(a *v1alpha1.AutoScaler, opts ...client.ApplyOption) error {
 	h.Helper()
-	_, err := h.applied(a, opts...)
+	_, err := h.applyAndGet(a, opts...)
 	return err
 }
 
-// applied returns the object in the answer.
-func (h *harness) applied(a *v1alpha1.AutoScaler, opts ...client.ApplyOption) (*unstructured.Unstructured, error) {
+// applyAndGet is like apply but also returns the resulting object.
+func (h *harness) applyAndGet(a *v1alpha1.AutoScaler, opts ...client.ApplyOption) (*unstructured.Unstructured, error) {
 	h.Helper()
-	u := plain(h.T, a, func(map[string]any) {})
+	u := toUnstructured(h.T, a, func(map[string]any) {})
 	unstructured.RemoveNestedField(u.Object, "metadata", "creationTimestamp")
 	return u, admin.Apply(h.Context(), client.ApplyConfigurationFromUnstructured(u), append(opts, client.FieldOwner("me"))...)
 }
 
-// bare is an AutoScaler "web" that sets no optional field.
-func (h *harness) bare() *v1alpha1.AutoScaler {
+// minimalAutoScaler returns an AutoScaler "web" without optional fields.
+func (h *harness) minimalAutoScaler() *v1alpha1.AutoScaler {
 	h.Helper()
 	a := h.autoscaler().Obj()
 	a.Spec.PollIntervalSeconds, a.Spec.Behavior, a.Spec.Metrics[0].MaxAgeSeconds = 0, nil, 0
@@ -278,7 +278,7 @@ func (h *harness) bare() *v1alpha1.AutoScaler {
 func TestApplyingTwiceChangesNothingAndNobodyOwnsADefault(t *testing.T) {
 	h := newHarness(t)
 	h.deployment(2)
-	a := h.bare()
+	a := h.minimalAutoScaler()
 	require.NoError(t, h.apply(a))
 	first := h.get("web")
 	assert.Equal(t, int32(v1alpha1.DefaultPollIntervalSeconds), first.Spec.PollIntervalSeconds)
@@ -287,9 +287,9 @@ func TestApplyingTwiceChangesNothingAndNobodyOwnsADefault(t *testing.T) {
 	assert.Equal(t, &v1alpha1.Behavior{ScaleDownStabilizationSeconds: new(int32(v1alpha1.DefaultScaleDownStabilizationSeconds))}, first.Spec.Behavior)
 
 	storeStatus(t, first)
-	diff, err := h.applied(a, client.DryRunAll) // as kubectl diff
+	diff, err := h.applyAndGet(a, client.DryRunAll) // as kubectl diff
 	require.NoError(t, err)
-	assert.Equal(t, plain(t, first, func(map[string]any) {}).Object["spec"], diff.Object["spec"])
+	assert.Equal(t, toUnstructured(t, first, func(map[string]any) {}).Object["spec"], diff.Object["spec"])
 	require.NoError(t, h.apply(a))
 	assert.Equal(t, first.ResourceVersion, h.get("web").ResourceVersion, "nothing was written")
 	assert.Equal(t, int64(1), h.binding().Spec.Epoch, "one claim")
@@ -297,22 +297,22 @@ func TestApplyingTwiceChangesNothingAndNobodyOwnsADefault(t *testing.T) {
 	other := a.DeepCopy()
 	other.Spec.PollIntervalSeconds = 45
 	other.Spec.Behavior = &v1alpha1.Behavior{ScaleDownStabilizationSeconds: new(int32(0))}
-	require.NoError(t, h.apply(other), "a default is no conflict for a later owner of the field")
+	require.NoError(t, h.apply(other), "setting a defaulted field must not conflict")
 	assert.Equal(t, int32(45), h.get("web").Spec.PollIntervalSeconds)
 	assert.Equal(t, int32(0), *h.get("web").Spec.Behavior.ScaleDownStabilizationSeconds)
 	require.NoError(t, h.apply(a))
-	assert.Equal(t, first.Spec, h.get("web").Spec, "a field that is taken out has its default again")
+	assert.Equal(t, first.Spec, h.get("web").Spec, "a removed field is defaulted again")
 }
 
 func TestAFieldOfNullHasItsDefault(t *testing.T) {
 	h := newHarness(t)
-	h.create(plain(t, h.autoscaler().Obj(), func(s map[string]any) { s["pollIntervalSeconds"], s["behavior"] = nil, nil }))
+	h.create(toUnstructured(t, h.autoscaler().Obj(), func(s map[string]any) { s["pollIntervalSeconds"], s["behavior"] = nil, nil }))
 	assert.Equal(t, int32(v1alpha1.DefaultPollIntervalSeconds), h.get("web").Spec.PollIntervalSeconds)
 }
 
 func TestAnUpdateMayKeepWhatIsWrongAndNotAddToIt(t *testing.T) {
 	h := newHarness(t, withoutWebhooks)
-	a := h.bare()
+	a := h.minimalAutoScaler()
 	a.Spec.MaxReplicas = 5000 // above the platform's bound
 	h.create(a)
 	h.enableWebhooks()

@@ -29,15 +29,15 @@ func (h *harness) claim(a *builders.AutoScaler, uid string) *v1alpha1.ScaleBindi
 	return b
 }
 
-// check asks whether another AutoScaler could claim the Deployment.
-func (h *harness) check() error {
-	return h.reconciler.Arbiter.Check(h.Context(), binding.NewClaimant(h.another("rival").UID("rival").Obj(), "someone"))
+// checkClaim returns an error unless another AutoScaler could claim the Deployment.
+func (h *harness) checkClaim() error {
+	return h.reconciler.Arbiter.Check(h.Context(), binding.NewClaimant(h.autoscalerNamed("rival").UID("rival").Obj(), "someone"))
 }
 
 func (h *harness) requireHeld(pending bool) {
 	h.Helper()
 	var held *binding.HeldError
-	require.ErrorAs(h, h.check(), &held)
+	require.ErrorAs(h, h.checkClaim(), &held)
 	require.Equal(h, "web", held.Holder)
 	require.Equal(h, pending, held.Pending)
 }
@@ -62,7 +62,7 @@ func TestAConfirmedOwnerIsGoneWhenItNoLongerAsks(t *testing.T) {
 			h.requireHeld(false) // a pause keeps the claim
 			change(h)
 
-			b := h.claim(h.another("rival"), "rival")
+			b := h.claim(h.autoscalerNamed("rival"), "rival")
 
 			assert.Equal(t, int64(2), b.Spec.Epoch)
 			assert.Equal(t, v1alpha1.PhasePending, b.Status.Phase)
@@ -81,20 +81,20 @@ func TestAClaimUnderWayCountsAsAliveForItsGrace(t *testing.T) {
 	again := binding.NewClaimant(h.autoscaler().UID("second-attempt").Obj(), "someone")
 	assert.NoError(t, h.reconciler.Arbiter.Check(t.Context(), again), "a second attempt at the same name need not wait")
 	h.advance(-time.Hour)
-	assert.NoError(t, h.check(), "a claim from a clock far ahead has no grace")
+	assert.NoError(t, h.checkClaim(), "a claim dated far in the future gets no grace period")
 	h.advance(time.Hour + binding.GracePeriod + time.Second)
-	assert.NoError(t, h.check())
+	assert.NoError(t, h.checkClaim())
 }
 
-// test/ownership has all other orders.
+// test/ownership covers the other orderings.
 func TestAfterARefusedCreateTwoThatWaitDoNotWaitForEachOther(t *testing.T) {
 	h := newHarness(t)
 	h.deployment(2)
-	h.claim(h.another("second"), "refused by a quota")
-	first := h.another("first").ClaimPolicy(v1alpha1.ClaimWait).Obj()
+	h.claim(h.autoscalerNamed("second"), "refused by a quota")
+	first := h.autoscalerNamed("first").ClaimPolicy(v1alpha1.ClaimWait).Obj()
 	h.create(first)
-	require.Eventually(t, func() bool { return time.Now().Unix() > first.CreationTimestamp.Unix() }, 5*time.Second, 10*time.Millisecond, "they wait in the order of whole seconds")
-	h.create(h.another("second").ClaimPolicy(v1alpha1.ClaimWait).Obj())
+	require.Eventually(t, func() bool { return time.Now().Unix() > first.CreationTimestamp.Unix() }, 5*time.Second, 10*time.Millisecond, "waiters are ordered by creation time in whole seconds")
+	h.create(h.autoscalerNamed("second").ClaimPolicy(v1alpha1.ClaimWait).Obj())
 	h.advance(binding.GracePeriod + time.Second)
 	for range 2 {
 		h.pollNamed("first")
@@ -147,11 +147,11 @@ func TestFC30_AnHPAThatTheCacheHasNotSeenIsFoundBeforeTheFirstWrite(t *testing.T
 	assert.Equal(t, v1alpha1.GuardOpen, b.Spec.Guard)
 }
 
-// Both were stored past admission.
+// Both AutoScalers bypassed admission.
 func TestFC30_TheLoserMakesNoScaleWrites(t *testing.T) {
 	h := newHarness(t, withoutWebhooks)
 	h.manage(2, h.autoscaler())
-	h.create(h.another("other").Obj())
+	h.create(h.autoscalerNamed("other").Obj())
 	h.metrics.Value(900)
 	winner, loser := "web", "other"
 	if h.reconciler.Arbiter.WaitsBefore(h.get("other"), h.get("web")) { // created within one second
@@ -184,8 +184,8 @@ var errInternal = apierrors.NewInternalError(errors.New("etcd is down"))
 func TestAReleaseThatWasNotRecordedIsMadeGood(t *testing.T) {
 	for name, repair := range map[string]func(h *harness){
 		"by an evaluation":       func(h *harness) { _, _ = h.reconcile("web") },
-		"by the retention":       func(h *harness) { h.retain() },
-		"of a restarted process": func(h *harness) { h.restart(); h.retain() },
+		"by the retention":       func(h *harness) { h.reconcileRetention() },
+		"of a restarted process": func(h *harness) { h.restart(); h.reconcileRetention() },
 	} {
 		t.Run(name, func(t *testing.T) {
 			h := bound(t)
@@ -193,7 +193,7 @@ func TestAReleaseThatWasNotRecordedIsMadeGood(t *testing.T) {
 			h.remove("web")
 			b := h.binding()
 			require.True(t, b.Free())
-			require.Less(t, b.Status.Epoch, b.Spec.Epoch, "the status is that of the epoch before")
+			require.Less(t, b.Status.Epoch, b.Spec.Epoch, "the status still has the previous epoch")
 
 			h.before = nil
 			repair(h)
@@ -207,8 +207,8 @@ func TestAReleaseThatWasNotRecordedIsMadeGood(t *testing.T) {
 func TestOnlyTheOwnerThatWasSeenGoneIsRemoved(t *testing.T) {
 	h := bound(t)
 	h.delete(h.get("web"))
-	h.claim(h.another("rival"), "rival")
-	h.advance(binding.GracePeriod + time.Second) // nothing but the UID protects the rival now
+	h.claim(h.autoscalerNamed("rival"), "rival")
+	h.advance(binding.GracePeriod + time.Second) // only the UID check protects the new claim now
 
 	_, err := h.reconciler.Arbiter.ReleaseStale(t.Context(), h.namespace, "web", "the UID that web had")
 
@@ -234,7 +234,7 @@ func TestAnInvalidSpecDoesNotForgetAClaimToReap(t *testing.T) {
 
 func TestALoweredPlatformLimitHoldsAnAutoScalerAndDoesNotSwitchItOff(t *testing.T) {
 	h := bound(t)
-	h.limit(5)
+	h.setPlatformLimit(5)
 	h.metrics.Value(900)
 	a := h.next()
 	h.requireOwner("web", v1alpha1.PhaseHeld)
@@ -242,7 +242,7 @@ func TestALoweredPlatformLimitHoldsAnAutoScalerAndDoesNotSwitchItOff(t *testing.
 	assert.Contains(t, h.requireCondition(a, v1alpha1.ConditionScalingLimited, metav1.ConditionTrue, scaling.RuleAtMaxReplicas), "limits.maxReplicas")
 }
 
-// An invalid spec that was stored past admission must not let others change the count.
+// An invalid spec that bypassed admission must not let others change the count.
 func TestAnInvalidSpecKeepsItsClaimAndTheGuardClosedUntilItIsPaused(t *testing.T) {
 	h := bound(t, withoutWebhooks)
 	h.edit(func(a *v1alpha1.AutoScaler) { a.Spec.Schedules = []v1alpha1.Schedule{unparsable} })
@@ -288,7 +288,7 @@ func TestFC38_AKindThatCannotBeLookedUpConfirmsNoNewOwner(t *testing.T) {
 
 	_, err := h.reconcile("web")
 
-	require.Error(t, err, "it is tried again")
+	require.Error(t, err, "the reconcile must be retried")
 	h.requireCondition(h.get("web"), v1alpha1.ConditionAbleToScale, metav1.ConditionFalse, v1alpha1.ReasonEvaluationFailed)
 	assert.Zero(t, h.scaleWrites.Load())
 }

@@ -31,28 +31,28 @@ import (
 	"example.com/platform/autoscale-operator/test/env"
 )
 
-// roundTripper sends a request to the API server, or answers it itself. A request's name is its
-// verb and resource, such as "update deployments/scale".
+// roundTripper forwards a request to the API server or fakes the response. The name is the verb and
+// resource, such as "update deployments/scale".
 type roundTripper func(name string, send func() (*http.Response, error)) (*http.Response, error)
 
 // newClient returns a client of the operator's account whose requests go through a roundTripper.
 func newClient(t *testing.T, through roundTripper) client.WithWatch {
 	t.Helper()
 	config := rest.CopyConfig(environment.Operator)
-	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return named{next, through} })
+	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return namingTransport{next, through} })
 	c, err := client.NewWithWatch(config, client.Options{Scheme: env.Scheme, Mapper: admin.RESTMapper()})
 	require.NoError(t, err)
 	return indexed(c)
 }
 
-type named struct {
+type namingTransport struct {
 	next    http.RoundTripper
 	through roundTripper
 }
 
 var requests = request.RequestInfoFactory{APIPrefixes: sets.NewString("api", "apis"), GrouplessAPIPrefixes: sets.NewString("api")}
 
-func (n named) RoundTrip(r *http.Request) (*http.Response, error) {
+func (n namingTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	info, err := requests.NewRequestInfo(r)
 	if err != nil {
 		return nil, err
@@ -61,8 +61,8 @@ func (n named) RoundTrip(r *http.Request) (*http.Response, error) {
 	return n.through(name, func() (*http.Response, error) { return n.next.RoundTrip(r) })
 }
 
-// refusal is the API server's answer for an error.
-func refusal(err *apierrors.StatusError) (*http.Response, error) {
+// errorResponse encodes err as the API server would.
+func errorResponse(err *apierrors.StatusError) (*http.Response, error) {
 	err.ErrStatus.Kind, err.ErrStatus.APIVersion = "Status", "v1"
 	body, marshalErr := json.Marshal(err.ErrStatus)
 	return &http.Response{
@@ -76,7 +76,7 @@ func (h *harness) roundTrip(name string, send func() (*http.Response, error)) (*
 		err := h.before(name)
 		var status *apierrors.StatusError
 		if errors.As(err, &status) {
-			return refusal(status)
+			return errorResponse(status)
 		}
 		if err != nil {
 			return nil, err
@@ -91,7 +91,7 @@ func (h *harness) roundTrip(name string, send func() (*http.Response, error)) (*
 	return send()
 }
 
-// failing makes the requests of a name fail.
+// failing returns a hook that fails the requests with this name.
 func failing(name string, err error) func(string) error {
 	return func(n string) error {
 		if n == name {
@@ -101,35 +101,35 @@ func failing(name string, err error) func(string) error {
 	}
 }
 
-// promptSampler queries whenever it is read, so that a test sees a new load at once.
-type promptSampler struct {
+// syncSampler queries on every read, so tests see a new load immediately.
+type syncSampler struct {
 	h       *harness
 	source  *prometheus.Client
 	mu      sync.Mutex
 	queries map[prometheus.Subscriber][]prometheus.MetricQuery
-	// awaited is the profile whose first answer has yet to come.
-	awaited string
+	// pendingProfile has no sample yet.
+	pendingProfile string
 }
 
-func (s *promptSampler) Subscribe(id prometheus.Subscriber, _ time.Duration, queries []prometheus.MetricQuery) {
+func (s *syncSampler) Subscribe(id prometheus.Subscriber, _ time.Duration, queries []prometheus.MetricQuery) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.queries[id] = queries
 }
 
-func (s *promptSampler) Unsubscribe(id prometheus.Subscriber) {
+func (s *syncSampler) Unsubscribe(id prometheus.Subscriber) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	delete(s.queries, id)
 }
 
-func (s *promptSampler) Samples(id prometheus.Subscriber, now time.Time) ([]scaling.Sample, time.Time, bool) {
+func (s *syncSampler) Samples(id prometheus.Subscriber, now time.Time) ([]scaling.Sample, time.Time, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	var samples []scaling.Sample
 	ready := true
 	for _, q := range s.queries[id] {
-		if q.Profile == s.awaited {
+		if q.Profile == s.pendingProfile {
 			samples, ready = append(samples, scaling.Sample{}), false
 			continue
 		}
@@ -144,7 +144,7 @@ func (s *promptSampler) Samples(id prometheus.Subscriber, now time.Time) ([]scal
 	return samples, now, ready
 }
 
-// indexed answers lookups by index from a live list, so that tests never wait for a cache.
+// indexed serves index lookups from a live list, so tests never wait for a cache.
 func indexed(c client.WithWatch) client.WithWatch {
 	return interceptor.NewClient(c, interceptor.Funcs{
 		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
@@ -155,12 +155,12 @@ func indexed(c client.WithWatch) client.WithWatch {
 			if err := c.List(ctx, list, &o); err != nil || selector == nil {
 				return err
 			}
-			return keep(list, selector.Requirements())
+			return filterByIndex(list, selector.Requirements())
 		},
 	})
 }
 
-func keep(list client.ObjectList, wants fields.Requirements) error {
+func filterByIndex(list client.ObjectList, wants fields.Requirements) error {
 	items, err := meta.ExtractList(list)
 	if err != nil {
 		return err
@@ -176,7 +176,7 @@ func keep(list client.ObjectList, wants fields.Requirements) error {
 	return meta.SetList(list, kept)
 }
 
-// indexes are those that the operator registers.
+// indexes holds the field indexes that the operator registers.
 var indexes = indexRecorder{}
 
 type indexRecorder map[string]client.IndexerFunc

@@ -22,16 +22,16 @@ import (
 	"example.com/platform/autoscale-operator/test/builders"
 )
 
-// scaledTo8 is a Deployment "web" that its AutoScaler has scaled to 8.
+// scaledTo8 returns a harness whose AutoScaler has scaled the Deployment "web" to 8.
 func scaledTo8(t *testing.T) *harness {
 	t.Helper()
 	h := newHarness(t)
 	h.manage(2, h.autoscaler())
-	h.isScaledTo8()
+	h.scaleTo8()
 	return h
 }
 
-func (h *harness) isScaledTo8() {
+func (h *harness) scaleTo8() {
 	h.Helper()
 	h.metrics.Value(800)
 	h.poll()
@@ -41,7 +41,7 @@ func (h *harness) isScaledTo8() {
 	h.events.take()
 }
 
-// requireContended checks that an AutoScaler names the first change of another writer.
+// requireContended checks that the status reports exactly one change by another writer.
 func (h *harness) requireContended(a *v1alpha1.AutoScaler) *v1alpha1.Contention {
 	h.Helper()
 	h.requireCondition(a, v1alpha1.ConditionAbleToScale, metav1.ConditionFalse, v1alpha1.ReasonContended)
@@ -68,7 +68,7 @@ func TestADeploymentScaledByHandIsRestoredAtOnceAndTheWriterNamed(t *testing.T) 
 	assert.Empty(t, h.events.take(v1alpha1.ReasonContended))
 
 	a = h.pollFor(15 * time.Minute)
-	assert.Nil(t, a.Status.Contention, "forgotten after a quiet time")
+	assert.Nil(t, a.Status.Contention, "contention is cleared after a quiet period")
 	assert.Equal(t, int32(1), h.scaleWrites.Load())
 	assert.Equal(t, []string{"Held", "Held", "Pending"}, phases(h.requireOwner("web", v1alpha1.PhaseHeld)), "the history keeps the claim")
 }
@@ -134,14 +134,14 @@ func TestFC22_APersonWhoSuspendsAContendedDeploymentEndsTheContention(t *testing
 	h.requireOwner("web", v1alpha1.PhaseHeld)
 }
 
-// apply applies a manifest of the Deployment "web" with kubectl, and returns its output.
-// Negative replicas leave the field out.
+// applyManifest applies the Deployment "web" with kubectl and returns the output. Negative replicas
+// omit the field.
 func (h *harness) applyManifest(replicas int32, flags ...string) (string, error) {
 	h.Helper()
 	return h.kubectl(h.manifest("", replicas), append([]string{"apply", "-f", "-"}, flags...)...)
 }
 
-// manifest is that of the Deployment "web" with this tag of its image.
+// manifest returns the YAML of the Deployment "web" with this image tag.
 func (h *harness) manifest(tag string, replicas int32) []byte {
 	h.Helper()
 	d := builders.Deployment(h.namespace, "web", replicas)
@@ -162,7 +162,7 @@ func TestFC32_APipelineThatSetsReplicasEveryMinuteNeverKeepsTheCountDown(t *test
 	h := newHarness(t)
 	h.mustApply(1)
 	h.create(h.autoscaler().Obj())
-	h.isScaledTo8()
+	h.scaleTo8()
 	for range 10 {
 		h.mustApply(1)
 		h.next()
@@ -177,15 +177,15 @@ func TestFC32_APipelineThatSetsReplicasEveryMinuteNeverKeepsTheCountDown(t *test
 	assert.Equal(t, "kubectl-client-side-apply", a.Status.Contention.Manager)
 }
 
-// replicaOwners are the entries of managedFields that own the replica count.
+// replicaOwners returns the managedFields entries that own spec.replicas.
 func (h *harness) replicaOwners() []string {
 	h.Helper()
 	var owners []string
-	for _, f := range h.stored().ManagedFields {
+	for _, f := range h.getDeployment().ManagedFields {
 		if binding.OwnsReplicas(&f) {
 			owners = append(owners, strings.TrimSpace(f.Manager+" "+string(f.Operation)+" "+f.Subresource))
 			if f.Subresource == "scale" {
-				assert.Nil(h, f.Time, "an unrecorded write cannot be dated")
+				assert.Nil(h, f.Time, "scale entries have no timestamp")
 			}
 		}
 	}
@@ -196,7 +196,7 @@ func (h *harness) replicaOwners() []string {
 // updateAs writes the whole Deployment, as an editor or a client library does.
 func (h *harness) updateAs(manager string, change func(d *appsv1.Deployment)) {
 	h.Helper()
-	d := h.stored()
+	d := h.getDeployment()
 	change(d)
 	require.NoError(h, admin.Update(h.Context(), d, client.FieldOwner(manager)))
 }
@@ -208,9 +208,9 @@ func TestManagedFieldsTellAnUnrecordedWriteOfOursFromThoseOfOthers(t *testing.T)
 	for name, tc := range map[string]struct {
 		others func(h *harness)
 		owners []string
-		// recovered says that our write is found and recorded.
+		// recovered is true if the operator should find and record its own write.
 		recovered bool
-		// contention is the manager that is named, if any.
+		// contention is the expected status.contention.manager, if any.
 		contention *string
 	}{
 		"nobody else writes":                   {func(*harness) {}, []string{ours}, true, nil},
@@ -237,7 +237,7 @@ func TestManagedFieldsTellAnUnrecordedWriteOfOursFromThoseOfOthers(t *testing.T)
 		}, []string{ours}, true, nil},
 		"an update of the whole object under our name": {func(h *harness) {
 			h.updateAs(controller.FieldManager, func(d *appsv1.Deployment) { d.Spec.Replicas = new(int32(5)) })
-		}, []string{controller.FieldManager + " Update"}, false, new("")}, // not ours, and no name to tell
+		}, []string{controller.FieldManager + " Update"}, false, new("")}, // a foreign write by an unknown manager
 	} {
 		t.Run(name, func(t *testing.T) {
 			h := newHarness(t)
@@ -297,7 +297,7 @@ func TestFC56_AnEvaluationWaitsForTheCacheToSeeTheLastWrite(t *testing.T) {
 	h := newHarness(t)
 	h.manage(2, h.autoscaler().Steps(2, 1))
 	cached := h.reconciler.Client
-	stale := staleDeployment{cached, h.stored()}
+	stale := staleDeployment{cached, h.getDeployment()}
 	h.metrics.Value(800)
 	h.poll()
 	writes := h.statusWrites.Load()
@@ -311,11 +311,11 @@ func TestFC56_AnEvaluationWaitsForTheCacheToSeeTheLastWrite(t *testing.T) {
 
 	h.reconciler.Client = cached
 	h.advance(time.Second)
-	assert.Nil(t, h.poll().Status.Contention, "the old count was nobody's change")
+	assert.Nil(t, h.poll().Status.Contention, "a stale count is not contention")
 	assert.Equal(t, int32(6), h.replicas())
 
 	h.reconciler.Client = stale
-	h.advance(time.Minute) // too long to wait without a word
+	h.advance(time.Minute) // a cache this stale is reported
 	h.requireCondition(h.poll(), v1alpha1.ConditionAbleToScale, metav1.ConditionFalse, v1alpha1.ReasonScaleConflict)
 	assert.Equal(t, int32(6), h.replicas())
 }

@@ -28,7 +28,7 @@ import (
 	"example.com/platform/autoscale-operator/test/manifests"
 )
 
-// manifestClient sends manifests as they are written, and keeps the warnings of the answers.
+// manifestClient sends manifests verbatim and collects the response warnings.
 type manifestClient struct {
 	rest.Interface
 	warnings []string
@@ -49,8 +49,7 @@ func (c *manifestClient) HandleWarningHeader(_ int, _, text string) {
 	c.warnings = append(c.warnings, text)
 }
 
-// send makes a request for the document's object, or for its kind if nothing is to be named.
-// Like kubectl it has unknown and repeated fields refused.
+// send makes a request for the document's object. Like kubectl, it uses strict field validation.
 func (c *manifestClient) send(t *testing.T, verb string, d manifests.Document, params ...string) (*unstructured.Unstructured, error) {
 	t.Helper()
 	c.warnings = nil
@@ -76,10 +75,10 @@ func (c *manifestClient) send(t *testing.T, verb string, d manifests.Document, p
 	if err := result.Error(); err != nil {
 		return nil, err
 	}
-	answer, err := result.Raw()
+	response, err := result.Raw()
 	require.NoError(t, err)
 	o := &unstructured.Unstructured{}
-	require.NoError(t, o.UnmarshalJSON(answer))
+	require.NoError(t, o.UnmarshalJSON(response))
 	return o, nil
 }
 
@@ -124,7 +123,7 @@ func requireRefused(t *testing.T, sender *manifestClient, c manifests.Case) {
 	for _, params := range [][]string{{dryRun}, nil} {
 		_, err := sender.send(t, "POST", c.Object, params...)
 		require.Error(t, err)
-		require.Empty(t, differences(c, err), "%v", err)
+		require.Empty(t, diffRejection(c, err), "%v", err)
 	}
 	if c.Object.Object.GetName() != "" {
 		_, err := sender.send(t, "GET", c.Object)
@@ -133,7 +132,7 @@ func requireRefused(t *testing.T, sender *manifestClient, c manifests.Case) {
 	requireNoClaim(t)
 }
 
-// requireNoClaim checks that nothing was claimed for an object that was refused, or only tried.
+// requireNoClaim checks that a rejected or dry-run request left no claim.
 func requireNoClaim(t *testing.T) {
 	t.Helper()
 	var list v1alpha1.ScaleBindingList
@@ -145,19 +144,18 @@ func requireNoClaim(t *testing.T) {
 	}
 }
 
-// notChecked is what the API server adds where a fault in the schema keeps it from evaluating
-// rules.
+// The API server adds notChecked when a schema error prevents it from evaluating CEL rules.
 const notChecked = "some validation rules were not checked because the object was invalid"
 
-// differences between the refusal that a case expects and the answer.
-func differences(c manifests.Case, err error) []string {
+// diffRejection lists the differences between the expected rejection and err.
+func diffRejection(c manifests.Case, err error) []string {
 	var status apierrors.APIStatus
 	if !errors.As(err, &status) {
-		return []string{"no answer of the API server"}
+		return []string{"not an API status error"}
 	}
 	if c.Refused != "" {
 		if !c.Refused.Matches(status.Status().Message) {
-			return []string{"another message"}
+			return []string{"unexpected message"}
 		}
 		return nil
 	}
@@ -206,7 +204,7 @@ func requireAccepted(t *testing.T, sender *manifestClient, c manifests.Case) {
 	again, err := sender.send(t, "PATCH", c.Object)
 	require.NoError(t, err)
 	assert.Equal(t, first.Object, again.Object, "applying it again changes nothing")
-	assert.True(t, holds(first.Object["spec"], c.Object.Object.Object["spec"]), "what was written is what is stored:\n%v", first.Object["spec"])
+	assert.True(t, isSuperset(first.Object["spec"], c.Object.Object.Object["spec"]), "the stored spec must contain the applied spec:\n%v", first.Object["spec"])
 }
 
 // storeStatus stands in for the operator's first status write. A create does not store the default
@@ -216,18 +214,18 @@ func storeStatus(t *testing.T, a client.Object) {
 	require.NoError(t, admin.Status().Patch(t.Context(), a, client.RawPatch(types.MergePatchType, []byte("{}"))))
 }
 
-// holds reports whether everything written is in what is stored, which also has defaults.
-func holds(stored, written any) bool {
+// isSuperset reports whether stored contains everything in written. It may also contain defaults.
+func isSuperset(stored, written any) bool {
 	switch written := written.(type) {
 	case map[string]any:
 		s, ok := stored.(map[string]any)
 		for key := range written {
-			ok = ok && holds(s[key], written[key])
+			ok = ok && isSuperset(s[key], written[key])
 		}
 		return ok
 	case []any:
 		s, ok := stored.([]any)
-		return ok && slices.EqualFunc(s, written, holds)
+		return ok && slices.EqualFunc(s, written, isSuperset)
 	}
 	s, err := json.Marshal(stored) // numbers have several Go types
 	w, err2 := json.Marshal(written)

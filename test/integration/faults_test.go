@@ -17,33 +17,32 @@ import (
 	"example.com/platform/autoscale-operator/scaling/prometheus"
 )
 
-// fault is what goes wrong with one call of a process.
+// fault is a failure injected into one call.
 type fault string
 
 const (
-	// killed ends the process right before the call. What it does between two calls leaves no
-	// trace, so that this is also its death anywhere since the last write.
+	// killed ends the process right before the call. Work between calls has no side effects, so this
+	// covers a crash at any point since the last write.
 	killed fault = "killed before"
-	// refused: the API server is not reached.
+	// refused fails the request before it reaches the API server.
 	refused fault = "refused"
-	// lost: the API server does what it is asked, and the answer never comes.
+	// lost executes the request but drops the response.
 	lost fault = "answer lost"
-	// conflicting: a write is answered as if another client had written meanwhile.
+	// conflicting fails a write with a conflict.
 	conflicting fault = "conflict"
 	// disturbed runs faults.disturb right before the call.
 	disturbed fault = "disturbed"
 )
 
-// call is the name of a request to the API server, or of a call to the sampler or the event
-// recorder, which begins with "local".
+// call names an API request. Sampler and event recorder calls have the prefix "local".
 type call string
 
 func (c call) isWrite() bool {
 	return !strings.HasPrefix(string(c), "local ") && !strings.HasPrefix(string(c), "get ") && !strings.HasPrefix(string(c), "list ")
 }
 
-// suffers reports whether a fault can happen to a call.
-func (c call) suffers(f fault) bool {
+// supports reports whether the fault can be injected into the call.
+func (c call) supports(f fault) bool {
 	isLocal := strings.HasPrefix(string(c), "local ")
 	switch f {
 	case killed:
@@ -56,13 +55,13 @@ func (c call) suffers(f fault) bool {
 
 var errKilled = errors.New("this process was killed")
 
-// faults sees every call of a process, and makes one call of an evaluation fail.
+// faults records every call of a process and fails one call per evaluation.
 type faults struct {
-	mu    sync.Mutex // a list is read by a goroutine of its own
-	calls []call     // of this evaluation
-	at    int        // the call that fails; negative: none
+	mu    sync.Mutex // lists run in a separate goroutine
+	calls []call     // made by the current evaluation
+	at    int        // index of the failing call, or negative for none
 	fault fault
-	// dead: no call of the process has an effect any more.
+	// dead makes all further calls fail.
 	dead bool
 	// scaled runs after each stored replica count.
 	scaled  func()
@@ -70,9 +69,9 @@ type faults struct {
 }
 
 // begin starts an evaluation in which a call fails.
-func (f *faults) begin(at int, what fault) { f.calls, f.at, f.fault = nil, at, what }
+func (f *faults) begin(at int, injected fault) { f.calls, f.at, f.fault = nil, at, injected }
 
-// next takes note of a call and returns its fault.
+// next records a call and returns its fault.
 func (f *faults) next(c call) fault {
 	n := len(f.calls)
 	f.calls = append(f.calls, c)
@@ -86,15 +85,15 @@ func (f *faults) next(c call) fault {
 	return f.fault
 }
 
-// local reports whether the process lives to make a local call.
+// local records a local call and reports whether the process is still alive.
 func (f *faults) local(name string) bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	what := f.next(call("local " + name))
-	if what == disturbed {
+	injected := f.next(call("local " + name))
+	if injected == disturbed {
 		f.disturb()
 	}
-	return what != killed
+	return injected != killed
 }
 
 func (f *faults) roundTrip(name string, send func() (*http.Response, error)) (*http.Response, error) {
@@ -104,15 +103,15 @@ func (f *faults) roundTrip(name string, send func() (*http.Response, error)) (*h
 	case killed:
 		return nil, errKilled
 	case refused:
-		return refusal(errInternal)
+		return errorResponse(errInternal)
 	case conflicting:
-		return refusal(apierrors.NewConflict(schema.GroupResource{}, name, errors.New("somebody else wrote it")))
+		return errorResponse(apierrors.NewConflict(schema.GroupResource{}, name, errors.New("somebody else wrote it")))
 	case lost:
 		if response, err := send(); err != nil || response.StatusCode >= http.StatusBadRequest {
 			return response, err
 		}
 		f.wrote(name)
-		return refusal(apierrors.NewTimeoutError("the answer was lost", 0))
+		return errorResponse(apierrors.NewTimeoutError("the answer was lost", 0))
 	case disturbed:
 		f.disturb()
 	}
@@ -129,7 +128,7 @@ func (f *faults) wrote(name string) {
 	}
 }
 
-// Eventf is a call of the process: an event that it dies before is never recorded.
+// Eventf counts as a call, so the process can be killed right before an event.
 func (f *faults) Eventf(_, _ runtime.Object, _, reason, _, _ string, _ ...any) {
 	f.local("event " + reason)
 }
@@ -149,7 +148,7 @@ func (l *loadSampler) Unsubscribe(prometheus.Subscriber) { l.faults.local("unsub
 func (l *loadSampler) Samples(_ prometheus.Subscriber, now time.Time) (samples []scaling.Sample, newest time.Time, ready bool) {
 	if l.faults.local("samples") {
 		load := l.s.load()
-		l.s.seen = append(l.s.seen, seen{now, demand(load)})
+		l.s.seen = append(l.s.seen, observation{now, demand(load)})
 		samples = []scaling.Sample{{Value: load, Validity: scaling.Valid}}
 	}
 	return samples, now, true

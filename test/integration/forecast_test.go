@@ -50,7 +50,7 @@ func TestReplicasAreAddedBeforeTheLoadGrowsAsOnTheDaysBefore(t *testing.T) {
 	go func() { _ = sampler.Run(t.Context()) }()
 	h.reconciler = h.newReconciler(newClient(t, h.roundTrip), sampler, h.events)
 
-	// In 90 seconds the load grows from 200 to 800, as each day before.
+	// In 90 seconds the load grows from 200 to 800, as it did on every previous day.
 	query := fmt.Sprintf("vector(200) + 600 * ((time() - %d) %% 86400 < bool 43200)", time.Now().Add(90*time.Second-365*24*time.Hour).Unix())
 	profile := builders.MakeMetricProfile(h.namespace + "-daily").Query(query).Obj()
 	h.create(profile)
@@ -65,7 +65,7 @@ func TestReplicasAreAddedBeforeTheLoadGrowsAsOnTheDaysBefore(t *testing.T) {
 		stored = h.poll()
 		return stored.Status.Forecast != nil && stored.Status.Forecast.Replicas == 8
 	}, time.Minute, 100*time.Millisecond, "the forecast")
-	assert.Equal(t, int32(2), *stored.Status.TargetReplicas, "it only observes")
+	assert.Equal(t, int32(2), *stored.Status.TargetReplicas, "Observe mode does not scale")
 	assert.Contains(t, stored.Status.Forecast.Reason, "on at least 2 of the last 7 days the load grew by 600 within 165 s")
 	assert.True(t, meta.IsStatusConditionTrue(stored.Status.Conditions, v1alpha1.ConditionForecastUseful))
 

@@ -26,8 +26,7 @@ import (
 	"example.com/platform/autoscale-operator/webhook"
 )
 
-// review asks the webhook at a path as the API server does, and returns the status and the
-// answer.
+// review posts an AdmissionReview to a webhook path and returns the status code and body.
 func (h *harness) review(path string, a *v1alpha1.AutoScaler) (int, string) {
 	h.Helper()
 	object, err := json.Marshal(a)
@@ -42,26 +41,26 @@ func (h *harness) review(path string, a *v1alpha1.AutoScaler) (int, string) {
 	request, err := http.NewRequestWithContext(h.Context(), http.MethodPost, "https://"+net.JoinHostPort(install.WebhookHost, strconv.Itoa(environment.WebhookPort))+path, bytes.NewReader(body))
 	require.NoError(h, err)
 	request.Header.Set("Content-Type", "application/json")
-	answer, err := (&http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}}).Do(request) //nolint:gosec // whoever forges a request trusts any server
+	response, err := (&http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}}).Do(request) //nolint:gosec // an attacker would not verify the server
 	require.NoError(h, err)
-	defer func() { _ = answer.Body.Close() }()
-	text, err := io.ReadAll(answer.Body)
+	defer func() { _ = response.Body.Close() }()
+	text, err := io.ReadAll(response.Body)
 	require.NoError(h, err)
-	return answer.StatusCode, string(text)
+	return response.StatusCode, string(text)
 }
 
 func TestOnlyTheAPIServerGetsAnAnswerFromTheWebhooks(t *testing.T) {
 	h := newHarness(t)
 	h.deployment(900)
 	for _, path := range []string{webhook.AutoScalerPath, "/secret" + webhook.AutoScalerPath} {
-		status, answer := h.review(path, h.autoscaler().UID("forged").Obj())
+		status, response := h.review(path, h.autoscaler().UID("forged").Obj())
 		assert.Equal(t, http.StatusNotFound, status, path)
-		assert.NotContains(t, answer, "900")
+		assert.NotContains(t, response, "900")
 	}
 	assert.Empty(t, h.bindings())
 }
 
-// Whoever learns the path can make up requests, and still takes nothing from a holder.
+// An attacker with the secret path can forge requests but cannot take over a confirmed binding.
 func TestAMadeUpCreateTakesNoConfirmedBinding(t *testing.T) {
 	h := bound(t)
 	var c admissionv1.ValidatingWebhookConfiguration
@@ -70,10 +69,10 @@ func TestAMadeUpCreateTakesNoConfirmedBinding(t *testing.T) {
 	require.NoError(t, err)
 	before := h.binding()
 
-	status, answer := h.review(registered.Path, h.get("web"))
-	require.Equal(t, http.StatusOK, status, answer)
-	status, answer = h.review(registered.Path, h.another("rival").UID(string(h.get("web").UID)).Obj())
-	require.Equal(t, http.StatusOK, status, answer)
+	status, response := h.review(registered.Path, h.get("web"))
+	require.Equal(t, http.StatusOK, status, response)
+	status, response = h.review(registered.Path, h.autoscalerNamed("rival").UID(string(h.get("web").UID)).Obj())
+	require.Equal(t, http.StatusOK, status, response)
 
 	assert.Equal(t, before, h.binding())
 }

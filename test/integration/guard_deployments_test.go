@@ -16,7 +16,7 @@ import (
 // requireKept checks that an update has changed the image, but not the count, with a warning.
 func (h *harness) requireKept(warning, tag string) {
 	h.Helper()
-	d := h.stored()
+	d := h.getDeployment()
 	require.Equal(h, int32(3), *d.Spec.Replicas)
 	require.Equal(h, "example.com/web"+tag, d.Spec.Template.Spec.Containers[0].Image)
 	h.requireGuarded(warning, deploymentRule, "web", "scaler")
@@ -41,7 +41,7 @@ func TestFC33_AnApplyKeepsTheCountAndTakesTheRest(t *testing.T) {
 
 			h.requireKept(apply(":2", 5), ":2")
 			h.requireKept(apply(":2", 5), ":2")
-			// After a write of the operator the same manifest meets another owner of the field.
+			// After the operator scales, the same manifest is applied over a different field owner.
 			require.NoError(t, scale(h, h.as(env.OperatorUser), "web", 7))
 			assert.Contains(t, apply(":2", 5), "it stays at 7")
 			assert.Equal(t, int32(7), h.replicas())
@@ -56,15 +56,15 @@ func TestFC33_AnApplyWithoutTheFieldDoesNotScaleToOne(t *testing.T) {
 			h := newHarness(t)
 			h.mustApply(3, flags...)
 			h.mustApply(-1, flags...)
-			assert.Equal(t, int32(3), h.replicas(), "also where there is no AutoScaler")
+			assert.Equal(t, int32(3), h.replicas(), "the count is kept even without an AutoScaler")
 			h.mustApply(1, flags...)
-			assert.Equal(t, int32(1), h.replicas(), "1 is a count like others")
+			assert.Equal(t, int32(1), h.replicas(), "an explicit 1 is applied")
 			h.mustApply(3, flags...)
 			h.hold("guard", "web=scaler")
 			output, err := h.applyManifest(-1, flags...)
 			require.NoError(t, err, output)
 			assert.Equal(t, int32(3), h.replicas())
-			assert.NotContains(t, output, "Warning", "such a manifest is what we ask for")
+			assert.NotContains(t, output, "Warning", "omitting replicas is the recommended usage")
 		})
 	}
 }
@@ -79,7 +79,7 @@ func TestFC33_EditsKeepTheCount(t *testing.T) {
 	require.NoError(t, err, output)
 	h.requireKept(output, ":3")
 
-	u, d := h.as(deployer), h.stored()
+	u, d := h.as(deployer), h.getDeployment()
 	*d.Spec.Replicas, d.Spec.Template.Spec.Containers[0].Image = 12, "example.com/web:4"
 	require.NoError(t, u.Update(t.Context(), d, client.FieldOwner("script")))
 	h.requireKept(strings.Join(u.Warnings(), "\n"), ":4")
@@ -99,26 +99,26 @@ func TestFC33_WhatDoesNotChangeTheCountPassesWithoutAWord(t *testing.T) {
 	assert.Equal(t, int32(5), h.replicas(), "a new Deployment has its own count")
 }
 
-// A writer that owned the field before, by no apply, leaves no trace of what it asked for.
+// When a writer already owns the field through an update, its reverted change leaves no trace.
 func TestAWriterThatOwnsTheFieldIsKeptFromChangingItWithoutNotice(t *testing.T) {
 	h := newHarness(t)
 	u := h.as(person)
 	h.deployment(2)
 	require.NoError(t, h.patch(u, `{"spec":{"replicas":3}}`))
 	h.hold("guard", "web=scaler")
-	before := h.stored().Generation
+	before := h.getDeployment().Generation
 	require.NoError(t, h.patch(u, `{"spec":{"replicas":9}}`))
 	assert.Empty(t, u.Warnings())
 	assert.Equal(t, int32(3), h.replicas())
-	assert.Equal(t, before, h.stored().Generation, "nothing was stored")
+	assert.Equal(t, before, h.getDeployment().Generation, "nothing was stored")
 }
 
-// Another mutation, such as of a mutating webhook, sets the count during admission. It is put
-// back if the request asked for a count too. Otherwise the API server may not try our mutation
-// again. That gives a warning: a denial would stop every rollout.
+// Another mutation sets the count during admission. The guard restores it if the request also
+// changed the count. Otherwise the API server may not reinvoke our mutation, and the guard only
+// warns because a denial would block every rollout.
 func TestAMutationThatWritesTheCountIsPutBackOrWarnedOf(t *testing.T) {
 	h := held(t)
-	h.enforce(append(policies(t, ""), objects(t, strings.ReplaceAll(`
+	h.enforce(append(policies(t, ""), decodeObjects(t, strings.ReplaceAll(`
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy
 metadata: {name: another-mutation, labels: {app.kubernetes.io/component: guard}}
@@ -138,13 +138,13 @@ spec: {policyName: another-mutation}
 `, "NAMESPACE", h.namespace))...))
 	u := h.as(person)
 	require.NoError(t, h.patch(u, `{"spec":{"replicas":9}}`))
-	require.Equal(t, "yes", h.stored().Labels["mutated"])
+	require.Equal(t, "yes", h.getDeployment().Labels["mutated"])
 	require.Equal(t, int32(3), h.replicas())
 	u.Warnings()
 
 	require.NoError(t, h.patch(u, `{"metadata":{"labels":{"team":"shop"}}}`))
 	warnings := strings.Join(u.Warnings(), "\n")
-	if h.replicas() == 3 { // the API server tries mutations in any order, and ours was the second
+	if h.replicas() == 3 { // mutations run in any order, and ours ran second
 		assert.Empty(t, warnings)
 		return
 	}

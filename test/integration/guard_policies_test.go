@@ -22,8 +22,7 @@ import (
 	"example.com/platform/autoscale-operator/test/managers/crds"
 )
 
-// objects decodes manifests.
-func objects(t require.TestingT, manifests string) []*unstructured.Unstructured {
+func decodeObjects(t require.TestingT, manifests string) []*unstructured.Unstructured {
 	var all []*unstructured.Unstructured
 	for manifest := range strings.SplitSeq(manifests, "\n---\n") {
 		o := &unstructured.Unstructured{}
@@ -44,7 +43,7 @@ func policies(t require.TestingT, values string) []*unstructured.Unstructured {
 	return slices.DeleteFunc(all, func(o *unstructured.Unstructured) bool { return !isPolicy(o) })
 }
 
-// enforce enforces policies in place of the guard's until the test ends.
+// enforce replaces the guard's policies until the test ends.
 func (h *harness) enforce(wanted []*unstructured.Unstructured) {
 	h.Helper()
 	usual := policies(h, "")
@@ -66,9 +65,9 @@ func TestModesOfTheRules(t *testing.T) {
 	rules := []string{scaleRule, deploymentRule, hpaRule}
 	for _, tc := range []struct {
 		mode             string
-		denied           int // of the attempts
+		denied           int // number of requests
 		replicas         int32
-		warned, recorded int // rules
+		warned, recorded int // number of rules
 	}{
 		{"", 2, 3, 1, 3}, // the chart's defaults: an update of a Deployment keeps the count
 		{"Deny", 3, 3, 0, 3}, {"Warn", 0, 10, 3, 3}, {"Audit", 0, 10, 0, 3}, {"Off", 0, 10, 0, 0},
@@ -115,10 +114,10 @@ func TestExemptNamespacesAreLeftAloneByName(t *testing.T) {
 	assert.NoError(t, scale(h, u, "web", 9))
 	assert.NoError(t, u.Create(t.Context(), builders.HPA(h.namespace, "web", "web")))
 	assert.True(t, apierrors.IsForbidden(scale(other, u, "web", 9)))
-	assert.True(t, apierrors.IsForbidden(u.Create(t.Context(), h.scaleGuard("by-hand", "x=y"))), "the index stays the operator's")
+	assert.True(t, apierrors.IsForbidden(u.Create(t.Context(), h.scaleGuard("by-hand", "x=y"))), "only the operator may write ScaleGuards")
 }
 
-// requireOpen checks that everything that a cluster needs works although a Deployment is held.
+// requireOpen checks that the guard blocks nothing on a held Deployment.
 func (h *harness) requireOpen() {
 	h.Helper()
 	u := h.as(deployer)
@@ -143,7 +142,7 @@ func TestFC37_WithoutItsParameterKindTheGuardStopsNothing(t *testing.T) {
 		h.delete(crd.DeepCopy())
 		require.Eventually(t, func() bool {
 			return apierrors.IsNotFound(admin.Get(t.Context(), client.ObjectKeyFromObject(crd), crd.DeepCopy()))
-		}, soon, often)
+		}, waitTimeout, waitInterval)
 	}
 	h.awaitGuard("web", false)
 	h.requireOpen()
@@ -175,7 +174,7 @@ func TestAnExpressionThatErrsStopsNothing(t *testing.T) {
 					set(o, "matchConditions", map[string]any{"name": "broken", "expression": expression})
 					continue
 				}
-				unstructured.RemoveNestedField(o.Object, "spec", "matchConditions") // it errs later
+				unstructured.RemoveNestedField(o.Object, "spec", "matchConditions") // fail after matching instead
 				if o.GetKind() == "MutatingAdmissionPolicy" {
 					set(o, "mutations", map[string]any{"patchType": "ApplyConfiguration", "applyConfiguration": map[string]any{
 						"expression": `(` + expression + `) ? Object{} : Object{spec: Object.spec{replicas: 13}}`,
@@ -207,9 +206,9 @@ func TestNoOtherReplicaManagerIsCreatedForAHeldDeployment(t *testing.T) {
 	for _, tc := range []struct {
 		crd  *apiextensionsv1.CustomResourceDefinition
 		rule string
-		// also are changes of the spec that leave the target as it is.
-		also []map[string]any
-		// exempt makes the object write no count.
+		// equivalents are other ways to specify the same target.
+		equivalents []map[string]any
+		// exempt holds spec fields that stop the manager from scaling.
 		exempt map[string]any
 	}{
 		{hpas, hpaRule, nil, nil},
@@ -239,11 +238,11 @@ func TestNoOtherReplicaManagerIsCreatedForAHeldDeployment(t *testing.T) {
 				t.Cleanup(func() { _ = admin.Delete(context.Background(), tc.crd.DeepCopy()) })
 			}
 			before, other := manager("before", "apps/v1", "Deployment", "web", nil), manager("other", "apps/v1", "Deployment", "my-web", nil)
-			require.Eventually(t, func() bool { return u.Create(t.Context(), before) == nil }, soon, often)
+			require.Eventually(t, func() bool { return u.Create(t.Context(), before) == nil }, waitTimeout, waitInterval)
 			h.deployment(3)
 			h.hold("guard", "web=scaler")
 
-			refused := append(slices.Clone(tc.also), nil)
+			refused := append(slices.Clone(tc.equivalents), nil)
 			for _, apiVersion := range []string{"apps/v1", "extensions/v1beta1"} {
 				for _, fields := range refused {
 					err := u.Create(t.Context(), manager("web", apiVersion, "Deployment", "web", fields))
@@ -258,9 +257,9 @@ func TestNoOtherReplicaManagerIsCreatedForAHeldDeployment(t *testing.T) {
 				assert.NoError(t, u.Create(t.Context(), manager("web", "apps/v1", "Deployment", "web", tc.exempt), client.DryRunAll))
 			}
 			err := u.Patch(t.Context(), other, mergePatch(`{"spec":{"scaleTargetRef":{"name":"web"}}}`))
-			assert.True(t, apierrors.IsForbidden(err), "moved onto it: %v", err)
+			assert.True(t, apierrors.IsForbidden(err), "retargeting to the held Deployment: %v", err)
 
-			// The one that was there before may be changed and deleted.
+			// The pre-existing manager can still be updated and deleted.
 			for _, patch := range []string{
 				`{"spec":{"minReplicas":2}}`, `{"spec":{"scaleTargetRef":{"apiVersion":"extensions/v1beta1"}}}`, `{"metadata":{"finalizers":["example.com/wait"]}}`,
 			} {
@@ -273,10 +272,10 @@ func TestNoOtherReplicaManagerIsCreatedForAHeldDeployment(t *testing.T) {
 	}
 }
 
-// A platform's own kind has several targets, given by group. Its expression errs for some objects.
+// A custom kind lists several targets by group. Its expression fails for some objects.
 func TestAManagerMayHaveSeveralTargets(t *testing.T) {
 	h := held(t)
-	fleet := objects(t, `
+	fleet := decodeObjects(t, `
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: {name: fleets.fleet.example.com}
@@ -302,5 +301,5 @@ spec:
 	err := create(member("apps", "one"), member("apps", "web"))
 	require.True(t, apierrors.IsForbidden(err), "%v", err)
 	h.requireGuarded(err.Error(), "autoscale-operator-guard-fleets.fleet.example.com", "web", "scaler")
-	assert.NoError(t, create(map[string]any{"name": "web"}), "an expression that errs stops nobody")
+	assert.NoError(t, create(map[string]any{"name": "web"}), "an expression error must not block the request")
 }

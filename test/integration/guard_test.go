@@ -25,7 +25,7 @@ import (
 	"example.com/platform/autoscale-operator/test/env"
 )
 
-// Users besides the operator. All have every right, so that only the guard refuses.
+// Test users have full RBAC permissions, so only the guard can deny them.
 const (
 	masters       = "system:masters"
 	person        = "ada"
@@ -66,7 +66,7 @@ func (h *harness) mustKubectl(args ...string) string {
 func (h *harness) scaleGuard(name string, entries ...string) *v1alpha1.ScaleGuard {
 	return &v1alpha1.ScaleGuard{
 		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: name},
-		Spec:       v1alpha1.ScaleGuardSpec{Held: "/" + strings.Join(entries, "/") + "/", Count: 1}, // the count is for people
+		Spec:       v1alpha1.ScaleGuardSpec{Held: "/" + strings.Join(entries, "/") + "/", Count: 1}, // Count is informational
 	}
 }
 
@@ -85,10 +85,10 @@ func (h *harness) awaitGuard(deployment string, closed bool) {
 	require.EventuallyWithT(h, func(c *assert.CollectT) {
 		err := scale(h, u, deployment, 97, client.DryRunAll)
 		assert.Equal(c, closed, apierrors.IsForbidden(err), "%v", err)
-	}, soon, often)
+	}, waitTimeout, waitInterval)
 }
 
-// held is a Deployment "web" of 3 replicas that the AutoScaler "scaler" holds.
+// held returns a harness where the AutoScaler "scaler" holds the Deployment "web" at 3 replicas.
 func held(t *testing.T) *harness {
 	t.Helper()
 	h := newHarness(t)
@@ -110,13 +110,13 @@ func mergePatch(format string, args ...any) client.Patch {
 
 // patch sends a merge patch of the Deployment "web".
 func (h *harness) patch(u *env.User, patch string) error {
-	// This read waits for the API server's cache. With a stale one it admits the patch twice, and warns twice.
-	current := &client.GetOptions{Raw: &metav1.GetOptions{ResourceVersion: h.stored().ResourceVersion}}
+	// Wait for the API server's cache. If it is stale, the patch is admitted twice and warns twice.
+	current := &client.GetOptions{Raw: &metav1.GetOptions{ResourceVersion: h.getDeployment().ResourceVersion}}
 	require.NoError(h, admin.Get(h.Context(), h.key("web"), &appsv1.Deployment{}, current))
 	return u.Patch(h.Context(), builders.Deployment(h.namespace, "web", 0), mergePatch("%s", patch), client.FieldOwner("script"))
 }
 
-// requireGuarded checks the message of a rule: the holder, and the way out.
+// requireGuarded checks that a message names the rule, the holder and the command to pause it.
 func (h *harness) requireGuarded(message, rule, deployment, holder string) {
 	h.Helper()
 	require.Contains(h, message, "ValidatingAdmissionPolicy '"+rule+"'")
@@ -131,7 +131,7 @@ func TestFC33_ForeignScaleWritesAreRefused(t *testing.T) {
 		u := h.as(user)
 		for name, err := range map[string]error{
 			"PUT": scale(h, u, "web", 9), "a dry run": scale(h, u, "web", 9, client.DryRunAll),
-			"PATCH": u.SubResource("scale").Patch(t.Context(), h.stored(), mergePatch(`{"spec":{"replicas":9}}`)),
+			"PATCH": u.SubResource("scale").Patch(t.Context(), h.getDeployment(), mergePatch(`{"spec":{"replicas":9}}`)),
 		} {
 			require.True(t, apierrors.IsForbidden(err), "%s by %s: %v", name, user, err)
 			h.requireGuarded(err.Error(), scaleRule, "web", "scaler")
@@ -197,7 +197,7 @@ func TestNamesThatContainOneAnotherAreNotConfused(t *testing.T) {
 			require.Error(t, err)
 			h.requireGuarded(err.Error(), scaleRule, name, "web.a")
 		}
-		h.mustKubectl("delete", "scaleguards.autoscale.example.com", "--all") // the way out without an operator
+		h.mustKubectl("delete", "scaleguards.autoscale.example.com", "--all") // the escape hatch when the operator is down
 		h.awaitGuard(name, false)
 	}
 }
@@ -260,14 +260,14 @@ func TestOnlyTheOperatorWritesItsOwnKinds(t *testing.T) {
 			} else {
 				requireForbidden(u.Patch(t.Context(), obj.DeepCopyObject().(client.Object), mergePatch(`{"spec":{"held":"/x=y/"}}`)))
 			}
-			require.NoError(t, u.Update(t.Context(), obj.DeepCopyObject().(client.Object)), "as a migration of storage does")
+			require.NoError(t, u.Update(t.Context(), obj.DeepCopyObject().(client.Object)), "storage migration needs no-op updates")
 			require.NoError(t, u.Patch(t.Context(), obj, mergePatch(`{"metadata":{"labels":{"team":"shop"}}}`)))
 			require.NoError(t, u.Delete(t.Context(), obj))
 		})
 	}
 }
 
-// Labels are for whoever may write the object; they exempt nothing.
+// Any user with write access can set labels, so labels must not exempt an object.
 func TestFC42_LabelsExemptNothing(t *testing.T) {
 	labels := map[string]string{
 		"control-plane": "controller-manager", "autoscale.example.com/ignore": "true", "app.kubernetes.io/name": "autoscale-operator",
@@ -275,7 +275,7 @@ func TestFC42_LabelsExemptNothing(t *testing.T) {
 	}
 	h := held(t)
 	u := h.as(person)
-	hpa, d, ns := builders.HPA(h.namespace, "web", "web"), h.stored(), &corev1.Namespace{}
+	hpa, d, ns := builders.HPA(h.namespace, "web", "web"), h.getDeployment(), &corev1.Namespace{}
 	require.NoError(t, u.Get(t.Context(), client.ObjectKey{Name: h.namespace}, ns))
 	for _, obj := range []client.Object{ns, d, hpa} {
 		obj.SetLabels(labels)
@@ -293,6 +293,6 @@ func TestTheIndexOfANamespaceThatIsBeingDeletedIsLeftAlone(t *testing.T) {
 	h.delete(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: h.namespace}})
 	r := controller.GuardReconciler{Client: admin, Clock: h.clock}
 	result, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: types.NamespacedName{Name: h.namespace}})
-	require.NoError(t, err, "an error would be retried for ever")
+	require.NoError(t, err, "an error would be retried forever")
 	assert.Zero(t, result.RequeueAfter)
 }

@@ -18,10 +18,10 @@ import (
 	"example.com/platform/autoscale-operator/test/builders"
 )
 
-// waiter starts another AutoScaler of the Deployment "web" that waits for its release.
+// waiter returns a builder for another AutoScaler of "web" with claimPolicy Wait.
 func (h *harness) waiter(name string) *builders.AutoScaler {
 	h.Helper()
-	return h.another(name).ClaimPolicy(v1alpha1.ClaimWait)
+	return h.autoscalerNamed(name).ClaimPolicy(v1alpha1.ClaimWait)
 }
 
 func (h *harness) requireWaiting(name string) string {
@@ -35,7 +35,7 @@ func TestFC26_ARenameThatCreatesBeforeItDeletesIsAHandOver(t *testing.T) {
 
 	message := h.requireWaiting("web-hpa")
 	assert.Contains(t, message, `AutoScaler "web" already scales`)
-	assert.NotContains(t, message, "claimPolicy", "it waits already")
+	assert.NotContains(t, message, "claimPolicy", "claimPolicy is already Wait")
 	h.requireCondition(h.get("web-hpa"), v1alpha1.ConditionAbleToScale, metav1.ConditionFalse, v1alpha1.ReasonNotBound)
 
 	h.remove("web")
@@ -86,7 +86,7 @@ func TestWaitersTakeOverInTheOrderOfTheirCreation(t *testing.T) {
 	for _, name := range order {
 		h.create(h.waiter(name).Obj())
 	}
-	// Creation times have whole seconds. The UID decides between equal ones.
+	// Creation timestamps have one-second resolution. The UID breaks ties.
 	slices.SortFunc(order, func(x, y string) int {
 		a, b := h.get(x), h.get(y)
 		return cmp.Or(a.CreationTimestamp.Compare(b.CreationTimestamp.Time), cmp.Compare(a.UID, b.UID))
@@ -108,8 +108,8 @@ func TestWaitersTakeOverInTheOrderOfTheirCreation(t *testing.T) {
 	}
 }
 
-// The operator does not see the holder's deletion before its name is taken again. The new
-// object waits behind those that waited before it.
+// The holder is recreated before the operator sees its deletion. The new object queues behind the
+// existing waiters.
 func TestAHolderThatComesBackUnderItsNameStandsInLine(t *testing.T) {
 	h := bound(t)
 	h.create(h.waiter("other").Obj())
@@ -126,7 +126,6 @@ func TestAHolderThatComesBackUnderItsNameStandsInLine(t *testing.T) {
 	h.requireWaiting(second)
 }
 
-// pollBoth polls two AutoScalers for a while.
 func (h *harness) pollBoth(a, b string, d time.Duration) {
 	h.Helper()
 	for end := h.clock.Now().Add(d); h.clock.Now().Before(end); {
@@ -168,7 +167,7 @@ func TestAnInvalidAutoScalerHoldsUpNoWaiter(t *testing.T) {
 
 func TestADryRunThatIsSwitchedOffWaitsOrIsRefused(t *testing.T) {
 	h := bound(t)
-	h.create(h.another("shadow").DryRun().Obj())
+	h.create(h.autoscalerNamed("shadow").DryRun().Obj())
 	shadow := h.get("shadow")
 	shadow.Spec.DryRun = false
 	require.ErrorContains(t, admin.Update(t.Context(), shadow), `AutoScaler "web" already scales`)
@@ -238,7 +237,7 @@ func TestTheGuardIsOpenWhenTheOperatorWouldNotWrite(t *testing.T) {
 		"a dry run":       {func(h *harness) { h.edit(func(a *v1alpha1.AutoScaler) { a.Spec.DryRun = true }) }, v1alpha1.GuardOpen},
 		"deleted":         {func(h *harness) { h.delete(h.get("web")) }, v1alpha1.GuardOpen},
 		"FC-22 at zero":   {func(h *harness) { h.scaleByHand(0) }, v1alpha1.GuardOpen},
-		"a lowered limit": {func(h *harness) { h.limit(5) }, v1alpha1.GuardClosed},
+		"a lowered limit": {func(h *harness) { h.setPlatformLimit(5) }, v1alpha1.GuardClosed},
 		"failing metrics": {func(h *harness) { h.metrics.Empty() }, v1alpha1.GuardClosed},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -252,12 +251,12 @@ func TestTheGuardIsOpenWhenTheOperatorWouldNotWrite(t *testing.T) {
 	}
 }
 
-// The operator was killed between the spec and the status of a confirmation.
+// The operator was killed between the spec write and the status write of a confirmation.
 func TestAPauseOpensTheGuardOfAConfirmationThatWasNotRecorded(t *testing.T) {
 	h := newHarness(t)
 	h.manage(2, h.autoscaler().Paused())
 	b := h.binding()
-	b.Spec.TargetUID, b.Spec.Guard = h.stored().UID, v1alpha1.GuardClosed
+	b.Spec.TargetUID, b.Spec.Guard = h.getDeployment().UID, v1alpha1.GuardClosed
 	h.update(b)
 
 	h.poll()
@@ -272,7 +271,7 @@ func TestFC27_AnHPAThatComesLateIsHeldAgainstWithoutAFight(t *testing.T) {
 	h.create(hpa)
 	h.metrics.Value(900)
 	message := h.requireCondition(h.poll(), v1alpha1.ConditionBound, metav1.ConditionFalse, v1alpha1.ReasonConflictingHPA)
-	assert.Contains(t, message, "delete hpa late", "the way out is named")
+	assert.Contains(t, message, "delete hpa late", "the message includes the fix")
 	b := h.requireOwner("web", v1alpha1.PhaseContended)
 	assert.Equal(t, v1alpha1.GuardOpen, b.Spec.Guard, "the HPA may write")
 	assert.Contains(t, b.Status.Transitions[0].Reason, "HorizontalPodAutoscaler late")
@@ -294,9 +293,9 @@ func TestFC27_WithWaitAnAutoScalerStandsByForAnHPA(t *testing.T) {
 	assert.Empty(t, h.bindings(), "it claims nothing")
 
 	assert.Contains(t, h.requireWaiting("web"), `HorizontalPodAutoscaler "old"`)
-	assert.Empty(t, h.events.take(v1alpha1.ReasonWaitingForRelease), "it was asked for")
+	assert.Empty(t, h.events.take(v1alpha1.ReasonWaitingForRelease), "requested waiting needs no event")
 
-	hpa.Finalizers = []string{"example.com/wait"} // being deleted is enough
+	hpa.Finalizers = []string{"example.com/wait"} // a deletion timestamp is enough
 	h.update(hpa)
 	h.delete(hpa)
 	h.poll()
@@ -314,7 +313,7 @@ func TestFC27_BackToAnHPALeavesTheCountAsItIs(t *testing.T) {
 
 	assert.True(t, h.binding().Free())
 	assert.Equal(t, int32(9), h.replicas())
-	assert.Empty(t, h.stored().OwnerReferences, "the garbage collector keeps the Deployment")
+	assert.Empty(t, h.getDeployment().OwnerReferences, "the garbage collector keeps the Deployment")
 }
 
 func TestAnEditOfBoundsOrPauseKeepsTheClaimAndItsEpoch(t *testing.T) {

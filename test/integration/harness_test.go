@@ -32,11 +32,11 @@ import (
 	"example.com/platform/autoscale-operator/test/fixture"
 )
 
-// pollInterval is that of the AutoScalers here.
+// pollInterval matches the default of builders.MakeAutoScaler.
 const pollInterval = 15 * time.Second
 
-// harness evaluates AutoScalers of a namespace with a reconciler of its own, whose clock,
-// metrics and API failures are the test's.
+// harness runs a dedicated reconciler in one namespace. The test controls its clock, metrics and API
+// failures.
 type harness struct {
 	*testing.T
 	namespace  string
@@ -44,7 +44,7 @@ type harness struct {
 	clock      *clocktesting.FakePassiveClock
 	events     *recordedEvents
 	reconciler *controller.Reconciler
-	sampler    *promptSampler
+	sampler    *syncSampler
 	// scaleWrites and statusWrites count what the reconciler writes.
 	scaleWrites, statusWrites atomic.Int32
 	// before runs before each request of the reconciler, and may make it fail.
@@ -53,7 +53,7 @@ type harness struct {
 	afterSample func()
 }
 
-// newHarness works in a new namespace with these labels.
+// newHarness creates a namespace with these labels.
 func newHarness(t *testing.T, labels ...string) *harness {
 	t.Helper()
 	h := &harness{
@@ -66,17 +66,16 @@ func newHarness(t *testing.T, labels ...string) *harness {
 	return h
 }
 
-// limit lowers the platform's limit of replicas.
-func (h *harness) limit(replicas int32) {
+func (h *harness) setPlatformLimit(replicas int32) {
 	h.reconciler.Limits = v1alpha1.Limits{MaxReplicas: replicas}
 }
 
-// restart replaces the reconciler by a new one, which knows only what is stored.
+// restart replaces the reconciler, dropping its in-memory state.
 func (h *harness) restart() {
 	h.Helper()
 	source, err := prometheus.NewClient([]prometheus.Endpoint{{Name: "main", URL: h.metrics.URL()}}, h.clock.Now)
 	require.NoError(h, err)
-	h.sampler = &promptSampler{h: h, source: source, queries: map[prometheus.Subscriber][]prometheus.MetricQuery{}}
+	h.sampler = &syncSampler{h: h, source: source, queries: map[prometheus.Subscriber][]prometheus.MetricQuery{}}
 	h.reconciler = h.newReconciler(newClient(h.T, h.roundTrip), h.sampler, h.events)
 }
 
@@ -106,7 +105,7 @@ func (r *recordedEvents) Eventf(_, _ runtime.Object, eventtype, reason, _, note 
 	r.seen = append(r.seen, eventtype+" "+reason+" "+text)
 }
 
-// take returns the events since the last call, or those of them with one of these reasons.
+// take drains the recorded events and returns them, filtered by reason if any are given.
 func (r *recordedEvents) take(reasons ...string) []string {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -150,7 +149,7 @@ func (h *harness) deleteDeployment() {
 	h.delete(builders.Deployment(h.namespace, "web", 0))
 }
 
-// profile returns the name of the test's own MetricProfile, which it creates if need be.
+// profile creates a MetricProfile for this test if needed and returns its name.
 func (h *harness) profile(name string) string {
 	h.Helper()
 	p := builders.MakeMetricProfile(h.namespace + "-" + name).Obj()
@@ -160,14 +159,14 @@ func (h *harness) profile(name string) string {
 	return p.Name
 }
 
-// autoscaler starts an AutoScaler "web" over the profile "total".
+// autoscaler returns a builder for the AutoScaler "web" with the profile "total".
 func (h *harness) autoscaler() *builders.AutoScaler {
 	h.Helper()
-	return h.another("web")
+	return h.autoscalerNamed("web")
 }
 
-// another starts one of another name, for the same Deployment.
-func (h *harness) another(name string) *builders.AutoScaler {
+// autoscalerNamed is like autoscaler with a different name and the same target.
+func (h *harness) autoscalerNamed(name string) *builders.AutoScaler {
 	h.Helper()
 	return builders.MakeAutoScaler(h.namespace, name).UpAtOnce().Metric("load", h.profile("total"), "100")
 }
@@ -203,7 +202,7 @@ func (h *harness) pollNamed(name string) *v1alpha1.AutoScaler {
 	h.Helper()
 	result, err := h.reconcile(name)
 	require.NoError(h, err)
-	require.Positive(h, result.RequeueAfter, "every evaluation is followed by another")
+	require.Positive(h, result.RequeueAfter, "every evaluation must requeue")
 	return h.get(name)
 }
 
@@ -240,7 +239,7 @@ func (h *harness) get(name string) *v1alpha1.AutoScaler {
 	return &a
 }
 
-// edit changes the AutoScaler "web" as its owner would.
+// edit updates the AutoScaler "web".
 func (h *harness) edit(change func(*v1alpha1.AutoScaler)) {
 	h.Helper()
 	a := h.get("web")
@@ -248,7 +247,7 @@ func (h *harness) edit(change func(*v1alpha1.AutoScaler)) {
 	h.update(a)
 }
 
-// remove deletes an AutoScaler and lets the operator see it.
+// remove deletes an AutoScaler and reconciles the deletion.
 func (h *harness) remove(name string) {
 	h.Helper()
 	h.delete(h.get(name))
@@ -256,7 +255,7 @@ func (h *harness) remove(name string) {
 	require.NoError(h, err)
 }
 
-func (h *harness) stored() *appsv1.Deployment {
+func (h *harness) getDeployment() *appsv1.Deployment {
 	h.Helper()
 	var d appsv1.Deployment
 	require.NoError(h, admin.Get(h.Context(), h.key("web"), &d))
@@ -265,10 +264,9 @@ func (h *harness) stored() *appsv1.Deployment {
 
 func (h *harness) replicas() int32 {
 	h.Helper()
-	return *h.stored().Spec.Replicas
+	return *h.getDeployment().Spec.Replicas
 }
 
-// scaleByHand writes the replica count as a person does.
 func (h *harness) scaleByHand(replicas int32) {
 	h.Helper()
 	h.scaleAs(replicas, "kubectl-scale")

@@ -21,8 +21,8 @@ import (
 	"example.com/platform/autoscale-operator/scaling/spec"
 )
 
-// The load of the kill points: steady and high, then low, so that the window passes and the
-// count goes down by steps, then higher than before.
+// The load starts high, stays low long enough for a stepwise scale-down, then exceeds its initial
+// level.
 const (
 	loadFalls = 30 * time.Second
 	loadRises = 180 * time.Second
@@ -36,16 +36,16 @@ func simulateKillPoints(t *testing.T) *simulation {
 	}, 6, loadFrom{0, 1000}, loadFrom{loadFalls, 300}, loadFrom{loadRises, 1200})
 }
 
-// killPoint is a call of an evaluation, and what goes wrong with it.
+// killPoint identifies a call within an evaluation and the fault to inject there.
 type killPoint struct {
 	evaluation, call int
 	fault            fault
 	name             string
 }
 
-// killPoints evaluates without a fault, and lists what can go wrong: each call, and the end, of
-// the first evaluation of each kind. Evaluations are of one kind if they make the same calls,
-// and write nothing or have the same load.
+// killPoints runs without faults and returns kill points for each call, and the end, of every
+// distinct evaluation. Evaluations are equivalent if they make the same calls and either write
+// nothing or see the same load.
 func killPoints(t *testing.T) []killPoint {
 	t.Helper()
 	s := simulateKillPoints(t)
@@ -62,7 +62,7 @@ func killPoints(t *testing.T) []killPoint {
 			known[kind] = true
 			for n, c := range calls {
 				for _, f := range []fault{killed, refused, conflicting, lost} {
-					if c.suffers(f) {
+					if c.supports(f) {
 						list = append(list, killPoint{evaluation, n, f, fmt.Sprintf("%s, call %d, %s, %s", s.elapsed(), n, c, f)})
 					}
 				}
@@ -86,13 +86,13 @@ func TestWhereverTheLeaderIsKilledOrACallFails_EveryLimitIsKept(t *testing.T) {
 		t.Run(p.name, func(t *testing.T) {
 			t.Parallel()
 			s := simulateKillPoints(t)
-			s.until(time.Duration(p.evaluation) * pollInterval)
-			s.strike(p.call, p.fault)
+			s.runUntil(time.Duration(p.evaluation) * pollInterval)
+			s.injectFault(p.call, p.fault)
 			if s.elapsed() < loadRises {
-				s.reaches(3, loadRises)
-				s.until(loadRises)
+				s.assertReaches(3, loadRises)
+				s.runUntil(loadRises)
 			}
-			s.reaches(12, loadEnds)
+			s.assertReaches(12, loadEnds)
 			s.verify()
 		})
 	}
@@ -105,27 +105,26 @@ func TestHoweverOftenTheLeaderIsKilledAndCallsFail_EveryLimitIsKept(t *testing.T
 			random := rand.New(rand.NewPCG(seed, 0))
 			s := simulateKillPoints(t)
 			for s.elapsed() < loadEnds {
-				what := []fault{killed, killed, refused, conflicting, lost}[random.IntN(5)]
-				if died, _ := s.evaluate(random.IntN(24), what); died {
-					s.deaths++
+				injected := []fault{killed, killed, refused, conflicting, lost}[random.IntN(5)]
+				if died, _ := s.evaluate(random.IntN(24), injected); died {
+					s.crashes++
 					s.start()
 				}
 				s.advance(time.Duration(1+random.IntN(15)) * time.Second)
 			}
-			require.Greater(t, s.deaths, 3)
-			s.until(loadEnds + 2*time.Minute)
-			assert.Equal(t, int32(12), s.replicas(), "it gets there in the end: %v", s.writes)
+			require.Greater(t, s.crashes, 3)
+			s.runUntil(loadEnds + 2*time.Minute)
+			assert.Equal(t, int32(12), s.replicas(), "the count must converge: %v", s.writes)
 			s.verify()
 		})
 	}
 }
 
-// fiveMinutes are limits with a long window.
-var fiveMinutes = limits{window: 5 * time.Minute, interval: time.Minute, upStep: 20, downStep: 4}
+var longWindow = limits{window: 5 * time.Minute, interval: time.Minute, upStep: 20, downStep: 4}
 
 func (s *simulation) firstDown() time.Duration {
 	s.Helper()
-	i := slices.IndexFunc(s.writes, func(w written) bool { return w.to < w.from })
+	i := slices.IndexFunc(s.writes, func(w scaleWrite) bool { return w.to < w.from })
 	require.GreaterOrEqual(s, i, 0, "nothing was scaled down")
 	return s.writes[i].at.Sub(s.started)
 }
@@ -140,12 +139,12 @@ func TestFC17_ALeaderIsKilledInTheWindow_NothingIsScaledDownEarlier(t *testing.T
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			s := simulate(t, fiveMinutes, 4, loadFrom{0, 2000}, loadFrom{tc.falls, 500})
-			s.until(tc.killed + pollInterval) // it is evaluated at the time itself
+			s := simulate(t, longWindow, 4, loadFrom{0, 2000}, loadFrom{tc.falls, 500})
+			s.runUntil(tc.killed + pollInterval) // include the evaluation at tc.killed
 			s.start()
-			s.until(tc.falls + 2*s.window)
+			s.runUntil(tc.falls + 2*s.window)
 			s.verify()
-			assert.LessOrEqual(t, s.firstDown(), max(tc.falls, tc.killed+pollInterval)+s.window+pollInterval, "nor much later")
+			assert.LessOrEqual(t, s.firstDown(), max(tc.falls, tc.killed+pollInterval)+s.window+pollInterval, "the scale-down came too late")
 		})
 	}
 }
@@ -154,15 +153,15 @@ func TestFC17_ARestartEveryMinute_ScalesDownAllTheSame(t *testing.T) {
 	for _, window := range []time.Duration{5 * time.Minute, 20 * time.Minute} {
 		t.Run(window.String(), func(t *testing.T) {
 			t.Parallel()
-			l, falls := fiveMinutes, 90*time.Second
+			l, falls := longWindow, 90*time.Second
 			l.window = window
 			s := simulate(t, l, 4, loadFrom{0, 2000}, loadFrom{falls, 500})
 			for s.elapsed() < falls+4*window {
-				s.until(s.elapsed() + time.Minute)
+				s.runUntil(s.elapsed() + time.Minute)
 				s.start()
 			}
 			s.verify()
-			assert.LessOrEqual(t, s.firstDown(), falls+window+spec.RefreshInterval+2*time.Minute, "the window, and the wait for the status that tells of it")
+			assert.LessOrEqual(t, s.firstDown(), falls+window+spec.RefreshInterval+2*time.Minute, "at most the window plus one status refresh")
 			assert.LessOrEqual(t, s.replicas(), int32(18), "one per window: %v", s.writes)
 		})
 	}
@@ -174,7 +173,7 @@ func TestARestartBetweenTwoPollsForgetsNoDemand(t *testing.T) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			t.Parallel()
 			random := rand.New(rand.NewPCG(seed, 0))
-			l := fiveMinutes
+			l := longWindow
 			if seed%2 == 1 {
 				l.upWindow = time.Minute
 			}
@@ -184,7 +183,7 @@ func TestARestartBetweenTwoPollsForgetsNoDemand(t *testing.T) {
 			}
 			s := simulate(t, l, 4, loads...)
 			for s.elapsed() < 25*time.Minute {
-				s.until(s.elapsed() + time.Duration(1+random.IntN(12))*pollInterval)
+				s.runUntil(s.elapsed() + time.Duration(1+random.IntN(12))*pollInterval)
 				s.start()
 			}
 			require.NotEmpty(t, s.writes)
@@ -193,15 +192,15 @@ func TestARestartBetweenTwoPollsForgetsNoDemand(t *testing.T) {
 	}
 }
 
-// during lets something happen before each call of an evaluation that scales from 12 to 16.
-func during(t *testing.T, happens func(s *simulation), check func(s *simulation, calls []call, n int)) {
+// beforeEachCall runs an action before each call of an evaluation that scales from 12 to 16.
+func beforeEachCall(t *testing.T, action func(s *simulation), check func(s *simulation, calls []call, n int)) {
 	t.Helper()
 	begin := func(t *testing.T) *simulation {
 		t.Helper()
-		l := fiveMinutes
+		l := longWindow
 		l.upStep = 4
 		s := simulate(t, l, 8, loadFrom{0, 1200}, loadFrom{2 * pollInterval, 2000})
-		s.until(2 * pollInterval)
+		s.runUntil(2 * pollInterval)
 		require.Equal(t, int32(12), s.replicas())
 		return s
 	}
@@ -212,15 +211,15 @@ func during(t *testing.T, happens func(s *simulation), check func(s *simulation,
 		t.Run(fmt.Sprintf("before call %d, %s", n, c), func(t *testing.T) {
 			t.Parallel()
 			s := begin(t)
-			s.faults.disturb = func() { happens(s) }
+			s.faults.disturb = func() { action(s) }
 			_, err := s.evaluate(n, disturbed)
-			require.NoError(t, err, "a lost race is not an error of the operator")
+			require.NoError(t, err, "losing a race is not an error")
 			check(s, calls, n)
 		})
 	}
 }
 
-// nth is the position of the nth call of a name.
+// nth returns the index of the nth call with this name.
 func nth(t *testing.T, calls []call, name call, times int) int {
 	t.Helper()
 	for n, c := range calls {
@@ -236,7 +235,7 @@ func nth(t *testing.T, calls []call, name call, times int) int {
 }
 
 func TestAPauseAtAnyMomentOfAnEvaluation_HoldsFromTheLastLookOn(t *testing.T) {
-	during(t, func(s *simulation) {
+	beforeEachCall(t, func(s *simulation) {
 		s.edit(func(a *v1alpha1.AutoScaler) { a.Spec.Paused = true })
 	}, func(s *simulation, calls []call, n int) {
 		want := int32(16)
@@ -245,13 +244,13 @@ func TestAPauseAtAnyMomentOfAnEvaluation_HoldsFromTheLastLookOn(t *testing.T) {
 		}
 		assert.Equal(s, want, s.replicas())
 		s.advance(time.Second)
-		s.until(s.elapsed() + time.Minute)
+		s.runUntil(s.elapsed() + time.Minute)
 		assert.Equal(s, want, s.replicas(), "nothing is written later")
 	})
 }
 
 func TestADeploymentThatIsReplacedAtAnyMomentOfAnEvaluation_GetsNoCountOfTheOldOne(t *testing.T) {
-	during(t, func(s *simulation) {
+	beforeEachCall(t, func(s *simulation) {
 		s.deleteDeployment()
 		s.deployment(12)
 	}, func(s *simulation, calls []call, n int) {
@@ -259,16 +258,16 @@ func TestADeploymentThatIsReplacedAtAnyMomentOfAnEvaluation_GetsNoCountOfTheOldO
 			assert.Equal(s, int32(12), s.replicas())
 		}
 		s.advance(time.Second)
-		s.until(s.elapsed() + time.Minute)
+		s.runUntil(s.elapsed() + time.Minute)
 		assert.Equal(s, int32(20), s.replicas(), "the new one is scaled")
 	})
 }
 
 func TestADeploymentThatIsScaledByHandAtAnyMomentOfAnEvaluation_GetsNoCountThatWasDecidedBefore(t *testing.T) {
-	during(t, func(s *simulation) { s.scaleByHand(14) }, func(s *simulation, calls []call, n int) {
+	beforeEachCall(t, func(s *simulation) { s.scaleByHand(14) }, func(s *simulation, calls []call, n int) {
 		want := int32(14)
 		if n <= nth(s.T, calls, "get deployments", 1) {
-			want = 18 // a step from there
+			want = 18 // one step up from 14
 		}
 		assert.Equal(s, want, s.replicas())
 	})
@@ -308,17 +307,17 @@ func TestADecisionIsDroppedWhenWhatItRestedOnHasChanged(t *testing.T) {
 			h.advance(pollInterval)
 			h.afterSample = func() { tc.change(h) }
 			_, err := h.reconcile("web")
-			require.NoError(t, err, "a lost race is not an error of the operator")
+			require.NoError(t, err, "losing a race is not an error")
 			assert.Zero(t, h.scaleWrites.Load())
 
-			h.pollFor(time.Minute) // a claim that is not confirmed has its grace
-			assert.Equal(t, tc.want, h.replicas(), "decided by what is stored now")
+			h.pollFor(time.Minute) // wait out the grace period of an unconfirmed claim
+			assert.Equal(t, tc.want, h.replicas(), "the next decision uses the current state")
 		})
 	}
 }
 
 func TestAnAnswerToTheScaleWriteThatIsLost_IsNotWrittenAgainAndCountsOnce(t *testing.T) {
-	for name, answer := range map[string]error{
+	for name, response := range map[string]error{
 		"a time-out":       apierrors.NewTimeoutError("the answer was lost", 0),
 		"an inner error":   errInternal,
 		"no answer":        errors.New("connection reset by peer"),
@@ -337,7 +336,7 @@ func TestAnAnswerToTheScaleWriteThatIsLost_IsNotWrittenAgainAndCountsOnce(t *tes
 				}
 				h.before = nil
 				h.scaleAs(6, controller.FieldManager)
-				return answer
+				return response
 			}
 			_, _ = h.reconcile("web")
 

@@ -37,7 +37,7 @@ import (
 
 var (
 	environment *env.Env
-	// admin is a person whom also the guard lets pass.
+	// admin is in the break-glass group, so it bypasses the guard.
 	admin client.WithWatch
 )
 
@@ -62,8 +62,7 @@ func prepare(ctx context.Context, e *env.Env) (err error) {
 	return exemptNamespaces(ctx)
 }
 
-// serveWebhooks serves admission as two replicas, each with an arbiter of its own, which the
-// API server calls in turn.
+// serveWebhooks simulates two webhook replicas, each with its own arbiter.
 func serveWebhooks(ctx context.Context) error {
 	operator, err := client.NewWithWatch(environment.Operator, client.Options{Scheme: env.Scheme})
 	if err != nil {
@@ -93,7 +92,7 @@ func serveWebhooks(ctx context.Context) error {
 	return nil
 }
 
-// replicas answer in turn, unless the operator is down.
+// replicas serves requests round-robin unless operatorDown is set.
 type replicas struct {
 	handlers []http.Handler
 	next     atomic.Uint32
@@ -108,11 +107,11 @@ func (s *replicas) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	s.handlers[int(s.next.Add(1))%len(s.handlers)].ServeHTTP(w, r)
 }
 
-// withoutWebhooks labels a namespace in which tests store what admission would refuse.
+// withoutWebhooks labels a namespace where tests can store objects that admission would reject.
 const withoutWebhooks = "test-without-webhooks"
 
-// exemptNamespaces turns the webhooks off in such namespaces, and waits until they are called
-// in all others.
+// exemptNamespaces disables the webhooks in namespaces labeled withoutWebhooks and waits for the
+// change to take effect.
 func exemptNamespaces(ctx context.Context) error {
 	key := client.ObjectKey{Name: "autoscale-operator"}
 	var validating admissionv1.ValidatingWebhookConfiguration
@@ -145,7 +144,7 @@ func exemptNamespaces(ctx context.Context) error {
 	})
 }
 
-// tryInvalidSchedule creates, as a dry run, what only the webhook refuses.
+// tryInvalidSchedule dry-runs the creation of an AutoScaler that only the webhook rejects.
 func tryInvalidSchedule(ctx context.Context, namespace string) error {
 	a := builders.MakeAutoScaler(namespace, "probe").Obj()
 	a.Spec.Schedules = []v1alpha1.Schedule{unparsable}
@@ -160,5 +159,5 @@ func (h *harness) enableWebhooks() {
 	delete(ns.Labels, withoutWebhooks)
 	h.update(&ns)
 	require.Eventually(h, func() bool { return tryInvalidSchedule(h.Context(), h.namespace) != nil },
-		20*time.Second, 50*time.Millisecond, "admission did not come into force")
+		20*time.Second, 50*time.Millisecond, "the webhooks did not take effect")
 }

@@ -29,9 +29,8 @@ import (
 )
 
 const (
-	// soon bounds the wait for something that the API server does by itself.
-	soon  = 20 * time.Second
-	often = 20 * time.Millisecond
+	waitTimeout  = 20 * time.Second
+	waitInterval = 20 * time.Millisecond
 )
 
 // managerOf returns an object of a CRD's kind that scales a Deployment.
@@ -65,7 +64,7 @@ func allow(t *testing.T, user string, verbs ...string) {
 	}))
 }
 
-// The package binding tests each step with a fake API server.
+// Package binding tests each step against a fake API server.
 func TestFC38_OptionalKindsComeAndGoWithTheirPermissions(t *testing.T) {
 	scaledObject, err := crds.ScaledObject(t.Context())
 	require.NoError(t, err)
@@ -90,7 +89,7 @@ func TestFC38_OptionalKindsComeAndGoWithTheirPermissions(t *testing.T) {
 				defer mu.Unlock()
 				changes = append(changes, target)
 			})
-			finds := func(target, want string) {
+			requireFinds := func(target, want string) {
 				t.Helper()
 				require.EventuallyWithT(t, func(c *assert.CollectT) {
 					for _, err := range []error{managers.Find(t.Context(), namespace, target), managers.FindLive(t.Context(), namespace, target)} {
@@ -100,7 +99,7 @@ func TestFC38_OptionalKindsComeAndGoWithTheirPermissions(t *testing.T) {
 						}
 						require.ErrorContains(c, err, want)
 					}
-				}, soon, often)
+				}, waitTimeout, waitInterval)
 			}
 
 			changed := func(targets ...string) {
@@ -109,47 +108,47 @@ func TestFC38_OptionalKindsComeAndGoWithTheirPermissions(t *testing.T) {
 					mu.Lock()
 					defer mu.Unlock()
 					assert.Equal(c, targets, slices.Sorted(slices.Values(changes)))
-				}, soon, often)
+				}, waitTimeout, waitInterval)
 			}
 
 			allow(t, user, "get")
 			ctx, cancel := context.WithCancel(t.Context())
 			ended := make(chan error, 1)
 			go func() { ended <- managers.Start(ctx) }()
-			require.Eventually(t, func() bool { return managers.Find(t.Context(), namespace, "web") == nil }, soon, often,
+			require.Eventually(t, func() bool { return managers.Find(t.Context(), namespace, "web") == nil }, waitTimeout, waitInterval,
 				"a kind that is not installed needs no permission")
 
 			require.NoError(t, admin.Create(t.Context(), crd.DeepCopy()))
 			t.Cleanup(func() { _ = admin.Delete(context.Background(), crd.DeepCopy()) })
-			finds("worker", fmt.Sprintf("cannot list resource %q", crd.Spec.Names.Plural))
+			requireFinds("worker", fmt.Sprintf("cannot list resource %q", crd.Spec.Names.Plural))
 			a := managerOf(crd, namespace, "a", "web")
-			require.Eventually(t, func() bool { return admin.Create(t.Context(), a) == nil }, soon, often, "the kind is served")
+			require.Eventually(t, func() bool { return admin.Create(t.Context(), a) == nil }, waitTimeout, waitInterval, "the kind is served")
 			allow(t, user, "get", "list", "watch")
-			finds("worker", "")
-			finds("web", fmt.Sprintf("%s %q", kind, "a"))
+			requireFinds("worker", "")
+			requireFinds("web", fmt.Sprintf("%s %q", kind, "a"))
 			changed("web") // the cache has synced
 
 			require.NoError(t, unstructured.SetNestedField(a.Object, "worker", "spec", "scaleTargetRef", "name"))
 			a.SetFinalizers([]string{"example.com/wait"})
 			require.NoError(t, admin.Update(t.Context(), a))
-			finds("worker", fmt.Sprintf("%s %q", kind, "a"))
-			finds("web", "")
+			requireFinds("worker", fmt.Sprintf("%s %q", kind, "a"))
+			requireFinds("web", "")
 			require.NoError(t, admin.Delete(t.Context(), a))
-			finds("worker", "") // FC-27: being deleted is enough
+			requireFinds("worker", "") // FC-27: a deletion timestamp is enough
 			changed("web", "web", "worker", "worker")
 
 			require.NoError(t, admin.Patch(t.Context(), a, client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`))))
 			require.NoError(t, admin.Create(t.Context(), managerOf(crd, namespace, "b", "web")))
-			finds("web", fmt.Sprintf("%s %q", kind, "b"))
+			requireFinds("web", fmt.Sprintf("%s %q", kind, "b"))
 			served := &apiextensionsv1.CustomResourceDefinition{}
 			require.NoError(t, admin.Get(t.Context(), client.ObjectKeyFromObject(crd), served))
 			for i := range served.Spec.Versions {
 				served.Spec.Versions[i].Served = false
 			}
 			require.NoError(t, admin.Update(t.Context(), served))
-			finds("web", "") // nothing says what became of it
+			requireFinds("web", "") // no delete event is sent for the object
 			require.NoError(t, admin.Delete(t.Context(), crd.DeepCopy()))
-			finds("web", "")
+			requireFinds("web", "")
 			cancel()
 			assert.NoError(t, <-ended)
 		})
@@ -160,7 +159,7 @@ func TestALiveLookGoesThroughAllPages(t *testing.T) {
 	h := newHarness(t)
 	var creates errgroup.Group
 	creates.SetLimit(8)
-	for i := range 501 { // a page has 500
+	for i := range 501 { // the page size is 500
 		creates.Go(func() error {
 			return admin.Create(t.Context(), builders.HPA(h.namespace, fmt.Sprintf("hpa-%03d", i), fmt.Sprintf("web-%03d", i)))
 		})

@@ -17,8 +17,8 @@ import (
 	"example.com/platform/autoscale-operator/test/builders"
 )
 
-// The package scaling has the policy's own tests. These show that the reconciler asks it the
-// right question, and does what it answers.
+// Package scaling tests the policy itself. These tests check that the reconciler passes it the right
+// input and applies its decision.
 
 func TestFC56_TwoEvaluationsWithin50msTakeOneStep(t *testing.T) {
 	h := newHarness(t)
@@ -31,11 +31,11 @@ func TestFC56_TwoEvaluationsWithin50msTakeOneStep(t *testing.T) {
 	assert.Equal(t, int32(1), h.scaleWrites.Load())
 }
 
-// The other metric's endpoint may hang, and its query wait for a slot.
+// The other metric's endpoint may hang, or its query may be waiting for a slot.
 func TestAMetricThatIsAwaitedDelaysNoScaleUp(t *testing.T) {
 	h := newHarness(t)
 	h.manage(4, h.autoscaler().Metric("slow", h.profile("slow"), "100"))
-	h.sampler.awaited = h.profile("slow")
+	h.sampler.pendingProfile = h.profile("slow")
 	h.metrics.Value(100)
 	a := h.poll()
 	assert.Equal(t, int32(4), h.replicas())
@@ -46,13 +46,13 @@ func TestAMetricThatIsAwaitedDelaysNoScaleUp(t *testing.T) {
 	h.requireCondition(a, v1alpha1.ConditionMetricsAvailable, metav1.ConditionUnknown, v1alpha1.ReasonAwaitingSamples)
 
 	h.restart()
-	h.sampler.awaited = h.profile("slow")
+	h.sampler.pendingProfile = h.profile("slow")
 	writes := h.statusWrites.Load()
 	h.poll()
-	assert.Equal(t, writes, h.statusWrites.Load(), "the stored status is still true")
+	assert.Equal(t, writes, h.statusWrites.Load(), "the stored status is still current")
 }
 
-// Its own write wakes the AutoScaler before the next sample, and so does a query that fails.
+// A scale write or a failed query triggers a reconcile before the next sample arrives.
 func TestAnAverageIsMultipliedOnlyByTheReplicasThatItWasTakenOver(t *testing.T) {
 	h := newHarness(t)
 	average := builders.MakeMetricProfile(h.namespace + "-average").Obj()
@@ -67,7 +67,7 @@ func TestAnAverageIsMultipliedOnlyByTheReplicasThatItWasTakenOver(t *testing.T) 
 	assert.Equal(t, int32(23), h.replicas(), "a new sample")
 	h.metrics.Warnings("a store is away")
 	h.pollFor(time.Minute)
-	assert.Equal(t, int32(23), h.replicas(), "a doubtful value that does not change is no new sample")
+	assert.Equal(t, int32(23), h.replicas(), "an unchanged partial value is not a new sample")
 }
 
 func TestARecreatedOrRenamedDeploymentGetsTheCountOfItsPredecessorAtOnce(t *testing.T) {
@@ -130,7 +130,7 @@ func TestFC23_ALoweredMaximumObeysPauseAndDryRun(t *testing.T) {
 	}
 }
 
-// A Deployment that is created while Prometheus is down, from a manifest without a count.
+// The Deployment is created without spec.replicas while Prometheus is down.
 func TestTheMinimumIsRestoredWhileNoMetricIsUsable(t *testing.T) {
 	h := newHarness(t)
 	h.metrics.Empty()
@@ -183,18 +183,18 @@ func TestWhenNothingIsKnownForLongTheCountIsRaisedToTheFloorAtOnce(t *testing.T)
 		h.next()
 		require.Equal(t, int32(3), h.replicas())
 	}
-	assert.LessOrEqual(t, h.statusWrites.Load()-before, int32(1), "the beginning is stored once")
+	assert.LessOrEqual(t, h.statusWrites.Load()-before, int32(1), "the start of the outage is stored once")
 	h.advance(5 * time.Second)
 	result, err := h.reconcile("web")
 	require.NoError(t, err)
-	assert.InDelta(t, 10*time.Second, result.RequeueAfter, float64(time.Second), "no poll is waited for")
+	assert.InDelta(t, 10*time.Second, result.RequeueAfter, float64(time.Second), "requeue when the fallback is due")
 	h.advance(result.RequeueAfter)
 	h.requireCondition(h.poll(), v1alpha1.ConditionScalingLimited, metav1.ConditionTrue, scaling.RuleFallbackFloor)
-	assert.Equal(t, int32(6), h.replicas(), "not by steps")
+	assert.Equal(t, int32(6), h.replicas(), "the floor ignores step limits")
 	assert.Len(t, h.events.take(scaling.RuleFallbackFloor), 1)
 }
 
-// pause pauses the AutoScaler "web" for a time.
+// pause pauses the AutoScaler "web" for d.
 func (h *harness) pause(d time.Duration) {
 	h.Helper()
 	until := metav1.NewTime(h.clock.Now().Add(d).Truncate(time.Second))
@@ -222,7 +222,7 @@ func TestAPauseEndsByItself(t *testing.T) {
 	result, err := h.reconcile("web")
 	require.NoError(t, err)
 	require.Equal(t, int32(5), h.replicas())
-	assert.LessOrEqual(t, result.RequeueAfter, 10*time.Second, "no poll is waited for")
+	assert.LessOrEqual(t, result.RequeueAfter, 10*time.Second, "requeue when the pause ends")
 	assert.Empty(t, h.events.take(v1alpha1.ReasonPaused))
 
 	h.advance(result.RequeueAfter)
@@ -230,7 +230,7 @@ func TestAPauseEndsByItself(t *testing.T) {
 	assert.Equal(t, int32(9), h.replicas())
 	h.requireCondition(a, v1alpha1.ConditionReady, metav1.ConditionTrue, v1alpha1.ReasonManaging)
 	assert.Equal(t, v1alpha1.GuardClosed, h.binding().Spec.Guard)
-	assert.Nil(t, a.Status.Contention, "a person may scale in a pause")
+	assert.Nil(t, a.Status.Contention, "manual scaling is allowed while paused")
 	assert.Equal(t, []string{"Normal Resumed the pause is over"}, h.events.take("Resumed"))
 }
 
@@ -267,7 +267,7 @@ func TestAScheduleIsInForceInTimeAndGoesAfterIt(t *testing.T) {
 			h.advance(start.Sub(now) - 5*time.Second)
 			result, err := h.reconcile("web")
 			require.NoError(t, err)
-			require.Equal(t, 5*time.Second, result.RequeueAfter, "no poll is waited for")
+			require.Equal(t, 5*time.Second, result.RequeueAfter, "requeue when the schedule starts")
 
 			h.metrics.Value(tc.load)
 			h.advance(result.RequeueAfter)
@@ -285,8 +285,8 @@ func TestAScheduleIsInForceInTimeAndGoesAfterIt(t *testing.T) {
 	}
 }
 
-// shadowing is a dry run beside an HPA, with a load for 20 replicas where there are 2.
-func shadowing(t *testing.T, a func(h *harness) *builders.AutoScaler) *harness {
+// newDryRunHarness sets up a dry run alongside an HPA, with 2 replicas and load for 20.
+func newDryRunHarness(t *testing.T, a func(h *harness) *builders.AutoScaler) *harness {
 	t.Helper()
 	h := newHarness(t)
 	h.create(builders.HPA(h.namespace, "live", "web"))
@@ -303,7 +303,7 @@ func (h *harness) requireShadow(a *v1alpha1.AutoScaler, replicas, divergence int
 }
 
 func TestADryRunBesideALiveHPAGoesByTheStepsThatItWouldTake(t *testing.T) {
-	h := shadowing(t, func(h *harness) *builders.AutoScaler { return h.autoscaler().Steps(4, 1) })
+	h := newDryRunHarness(t, func(h *harness) *builders.AutoScaler { return h.autoscaler().Steps(4, 1) })
 	h.requireShadow(h.poll(), 6, 4)
 	h.advance(time.Second)
 	h.requireShadow(h.poll(), 6, 4) // an early evaluation grants no step
@@ -312,7 +312,7 @@ func TestADryRunBesideALiveHPAGoesByTheStepsThatItWouldTake(t *testing.T) {
 	h.advance(15 * time.Second)
 	a := h.poll()
 	h.requireShadow(a, 14, 12)
-	assert.Equal(t, int32(10), a.Status.LastDecision.Current, "it decides from its own count")
+	assert.Equal(t, int32(10), a.Status.LastDecision.Current, "a dry run decides from its simulated count")
 
 	h.scaleAs(9, "horizontal-pod-autoscaler")
 	a = h.poll()
@@ -325,11 +325,11 @@ func TestADryRunBesideALiveHPAGoesByTheStepsThatItWouldTake(t *testing.T) {
 }
 
 func TestADryRunThatGoesLiveStartsFromTheRealCountAndOwesNothingForWhatItSimulated(t *testing.T) {
-	h := shadowing(t, func(h *harness) *builders.AutoScaler { return h.autoscaler().Steps(4, 1).DownInterval(600) })
+	h := newDryRunHarness(t, func(h *harness) *builders.AutoScaler { return h.autoscaler().Steps(4, 1).DownInterval(600) })
 	h.pollFor(2 * time.Minute)
 	h.scaleByHand(12)
 	h.metrics.Value(200)
-	h.requireShadow(h.next(), 19, 7) // a scale-down that was none
+	h.requireShadow(h.next(), 19, 7) // a simulated scale-down
 	h.restart()
 	h.delete(builders.HPA(h.namespace, "live", "web"))
 	h.edit(func(a *v1alpha1.AutoScaler) { a.Spec.DryRun = false })
@@ -337,14 +337,14 @@ func TestADryRunThatGoesLiveStartsFromTheRealCountAndOwesNothingForWhatItSimulat
 
 	a := h.poll()
 
-	assert.Equal(t, int32(11), h.replicas(), "from 12, and although 600 s have not passed since the simulated one")
+	assert.Equal(t, int32(11), h.replicas(), "one step from 12; the simulated scale-down does not start the interval")
 	assert.Nil(t, a.Status.Shadow)
 	assert.Equal(t, int32(11), *a.Status.AppliedReplicas)
 }
 
 func TestADryRunNeverClaimsAWriteOfTheHolder(t *testing.T) {
 	h := bound(t)
-	h.create(h.another("shadow").DryRun().Obj())
+	h.create(h.autoscalerNamed("shadow").DryRun().Obj())
 	h.pollNamed("shadow")
 	h.restart()
 	h.metrics.Value(900)
@@ -356,6 +356,6 @@ func TestADryRunNeverClaimsAWriteOfTheHolder(t *testing.T) {
 	shadow.Spec.DryRun = false
 	h.update(shadow)
 	h.events.take()
-	assert.Nil(t, h.pollNamed("shadow").Status.AppliedReplicas, "nor when it goes live")
+	assert.Nil(t, h.pollNamed("shadow").Status.AppliedReplicas, "still unset after going live")
 	assert.Empty(t, h.events.take("Scaled"))
 }

@@ -24,8 +24,8 @@ import (
 	"example.com/platform/autoscale-operator/test/env"
 )
 
-// recordedLoad is the load at the nth poll: a rise in steps, noise, a spike and a fall. NaN is
-// what a division by zero gives, and -1 stands for an answer without a series.
+// recordedLoad returns the load at the nth poll: a ramp, noise, a spike and a drop. NaN simulates a
+// division by zero, and -1 an empty result.
 func recordedLoad(n int) float64 {
 	noise := 40 * math.Sin(float64(n*n))
 	switch {
@@ -45,7 +45,6 @@ func recordedLoad(n int) float64 {
 	return 1150 + noise
 }
 
-// kubectl autoscaler replay makes the writes that the operator made.
 func TestAReplayOfWhatTheOperatorSawGivesTheWritesThatItMade(t *testing.T) {
 	type change struct {
 		At       time.Time

@@ -15,8 +15,8 @@ import (
 	"example.com/platform/autoscale-operator/controller"
 )
 
-// retain runs the retention of the binding "web" and returns the wait until the next run.
-func (h *harness) retain() time.Duration {
+// reconcileRetention reconciles the binding "web" and returns the requeue delay.
+func (h *harness) reconcileRetention() time.Duration {
 	h.Helper()
 	r := controller.RetentionReconciler{Client: h.reconciler.Client, Arbiter: h.reconciler.Arbiter, Clock: h.clock}
 	result, err := r.Reconcile(h.Context(), ctrl.Request{NamespacedName: h.key("web")})
@@ -26,28 +26,28 @@ func (h *harness) retain() time.Duration {
 
 func TestAFreeBindingIsDeletedADayAfterItsReleaseWhereThereIsNoDeployment(t *testing.T) {
 	h := bound(t)
-	require.Zero(t, h.retain(), "held")
+	require.Zero(t, h.reconcileRetention(), "held")
 	h.remove("web")
-	assert.Zero(t, h.retain(), "there is a Deployment")
+	assert.Zero(t, h.reconcileRetention(), "there is a Deployment")
 	h.deleteDeployment()
 	h.advance(time.Hour)
-	wait := h.retain()
+	wait := h.reconcileRetention()
 	assert.InDelta(t, (controller.Retention - time.Hour).Seconds(), wait.Seconds(), 1)
 	h.advance(-10 * controller.Retention)
-	assert.Equal(t, controller.Retention, h.retain(), "a release in the future is not waited for longer than that")
+	assert.Equal(t, controller.Retention, h.reconcileRetention(), "the delay is capped for a release dated in the future")
 	h.advance(10*controller.Retention + wait - 2*time.Second)
-	assert.Positive(t, h.retain())
+	assert.Positive(t, h.reconcileRetention())
 	require.Len(t, h.bindings(), 1)
 
 	h.advance(2 * time.Second)
-	assert.Zero(t, h.retain())
+	assert.Zero(t, h.reconcileRetention())
 	assert.Empty(t, h.bindings())
-	assert.Zero(t, h.retain(), "it is gone already")
+	assert.Zero(t, h.reconcileRetention(), "it is gone already")
 }
 
 func TestABindingThatChangesWhileItIsBeingDeletedStays(t *testing.T) {
 	for name, change := range map[string]func(h *harness){
-		"claimed": func(h *harness) { h.create(h.another("next").Obj()) },
+		"claimed": func(h *harness) { h.create(h.autoscalerNamed("next").Obj()) },
 		"replaced by another of its name": func(h *harness) {
 			old := h.binding()
 			h.delete(old)
@@ -66,7 +66,7 @@ func TestABindingThatChangesWhileItIsBeingDeletedStays(t *testing.T) {
 				}
 				return nil
 			}
-			assert.Equal(t, time.Second, h.retain(), "tried again")
+			assert.Equal(t, time.Second, h.reconcileRetention(), "the deletion is retried")
 			assert.Len(t, h.bindings(), 1)
 		})
 	}
@@ -75,16 +75,16 @@ func TestABindingThatChangesWhileItIsBeingDeletedStays(t *testing.T) {
 func TestAClaimWhoseOwnerNeverCameIsFreedAndThenDeleted(t *testing.T) {
 	h := newHarness(t)
 	h.claim(h.autoscaler(), "never-stored")
-	assert.Zero(t, h.retain(), "claimed")
+	assert.Zero(t, h.reconcileRetention(), "claimed")
 	result, err := h.reconcile("web")
 	require.NoError(t, err)
-	require.Positive(t, result.RequeueAfter, "within its grace")
+	require.Positive(t, result.RequeueAfter, "still in the grace period")
 	h.advance(result.RequeueAfter)
 	_, err = h.reconcile("web")
 	require.NoError(t, err)
 	require.True(t, h.binding().Free())
 
-	h.advance(h.retain() + time.Second)
-	h.retain()
+	h.advance(h.reconcileRetention() + time.Second)
+	h.reconcileRetention()
 	assert.Empty(t, h.bindings())
 }

@@ -22,8 +22,8 @@ import (
 	"example.com/platform/autoscale-operator/test/builders"
 )
 
-// plain returns an object as a client without Go types would send it.
-func plain(t *testing.T, obj client.Object, change func(spec map[string]any)) *unstructured.Unstructured {
+// toUnstructured returns an object as an untyped client would send it.
+func toUnstructured(t *testing.T, obj client.Object, change func(spec map[string]any)) *unstructured.Unstructured {
 	t.Helper()
 	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(obj)
 	require.NoError(t, err)
@@ -46,10 +46,10 @@ func TestTheSamplesApplyAsPrinted(t *testing.T) {
 	}
 }
 
-// Helm and Flux wait with this library.
+// Helm and Flux use kstatus to wait for readiness.
 func TestAnAutoScalerIsInProgressUntilItIsEvaluated(t *testing.T) {
 	h := newHarness(t)
-	created := plain(t, h.autoscaler().Obj(), func(map[string]any) {})
+	created := toUnstructured(t, h.autoscaler().Obj(), func(map[string]any) {})
 	h.create(created)
 	result, err := kstatus.Compute(created)
 	require.NoError(t, err)
@@ -93,7 +93,7 @@ func TestFC14_TheSchemaAcceptsAndRefusesTheSameNumbersAsTheParser(t *testing.T) 
 	} {
 		t.Run(name, func(t *testing.T) {
 			for _, value := range tc.values {
-				a := plain(t, h.autoscaler().Obj(), func(spec map[string]any) { tc.set(spec, value) })
+				a := toUnstructured(t, h.autoscaler().Obj(), func(spec map[string]any) { tc.set(spec, value) })
 				began := time.Now()
 				err := admin.Create(t.Context(), a, client.DryRunAll)
 				assert.Less(t, time.Since(began), 5*time.Second, "%v", value)
@@ -118,7 +118,7 @@ func TestFC15_WindowsAreWholeSecondsWithinBounds(t *testing.T) {
 		int64(0): true, int64(300): true, int64(86400): true, int64(-300): false, int64(86401): false, int64(1) << 40: false,
 		"300": false, "5m": false, "-5m": false, "1d": false, "999999999h": false, "1h 30m": false, 1.5: false,
 	} {
-		err := admin.Create(t.Context(), plain(t, h.autoscaler().Obj(), func(spec map[string]any) {
+		err := admin.Create(t.Context(), toUnstructured(t, h.autoscaler().Obj(), func(spec map[string]any) {
 			spec["behavior"] = map[string]any{"scaleDownStabilizationSeconds": value}
 		}), client.DryRunAll)
 		if valid {
@@ -142,9 +142,9 @@ func TestTheSchemaKeepsABindingWhatItIs(t *testing.T) {
 	}
 }
 
-// storePastTheSchema stores objects that the schema of their kind refuses, as an older schema
-// would have accepted them.
-func (h *harness) storePastTheSchema(resource string, objects ...client.Object) {
+// createBypassingSchema stores objects that the current schema rejects, as if an older schema had
+// accepted them.
+func (h *harness) createBypassingSchema(resource string, objects ...client.Object) {
 	h.Helper()
 	var crd apiextensionsv1.CustomResourceDefinition
 	key := client.ObjectKey{Name: resource + ".autoscale.example.com"}
@@ -160,7 +160,7 @@ func (h *harness) storePastTheSchema(resource string, objects ...client.Object) 
 	apply := func(loose bool) {
 		h.update(&crd)
 		require.Eventually(h, func() bool { return (admin.Create(h.Context(), bad.DeepCopy(), client.DryRunAll) == nil) == loose },
-			20*time.Second, 50*time.Millisecond, "the schema did not come into force")
+			20*time.Second, 50*time.Millisecond, "the schema did not take effect")
 	}
 	apply(true)
 	h.create(objects...)
@@ -173,7 +173,7 @@ func TestFC12_AnUndecodableObjectInStorageHarmsOnlyItself(t *testing.T) {
 	h := newHarness(t, withoutWebhooks)
 	h.manage(2, h.autoscaler())
 	h.create(builders.Deployment(h.namespace, "broken", 2))
-	h.storePastTheSchema("autoscalers", plain(t, h.another("broken").Target("broken").Obj(), func(spec map[string]any) {
+	h.createBypassingSchema("autoscalers", toUnstructured(t, h.autoscalerNamed("broken").Target("broken").Obj(), func(spec map[string]any) {
 		spec["minReplicas"] = "two"
 		metric(spec)["targetPerReplica"] = "1e-2147483648"
 	}))
@@ -183,10 +183,10 @@ func TestFC12_AnUndecodableObjectInStorageHarmsOnlyItself(t *testing.T) {
 
 	h.events.take()
 	result, err := h.reconcile("broken")
-	require.NoError(t, err, "it is not retried: only a new spec mends it")
+	require.NoError(t, err, "no retry, because only a spec change can fix it")
 	assert.Positive(t, result.RequeueAfter)
-	// The API server refuses every write of an object that its rules cannot be evaluated on,
-	// the status too.
+	// Check the event, because the API server rejects even status writes to an object on which its CEL
+	// rules cannot be evaluated.
 	events := h.events.take(v1alpha1.ReasonInvalidSpec)
 	require.NotEmpty(t, events)
 	assert.Contains(t, events[0], "minReplicas")
@@ -195,9 +195,9 @@ func TestFC12_AnUndecodableObjectInStorageHarmsOnlyItself(t *testing.T) {
 
 func TestFC13_AStoredValueThatWouldHangAParserIsReportedOnItsObject(t *testing.T) {
 	h := newHarness(t, withoutWebhooks)
-	h.storePastTheSchema("autoscalers",
-		plain(t, h.another("hangs").Obj(), func(spec map[string]any) { metric(spec)["targetPerReplica"] = "1e-2147483648" }),
-		plain(t, h.another("huge").Obj(), func(spec map[string]any) { spec["targetRef"] = map[string]any{"name": strings.Repeat("x", 40000)} }),
+	h.createBypassingSchema("autoscalers",
+		toUnstructured(t, h.autoscalerNamed("hangs").Obj(), func(spec map[string]any) { metric(spec)["targetPerReplica"] = "1e-2147483648" }),
+		toUnstructured(t, h.autoscalerNamed("huge").Obj(), func(spec map[string]any) { spec["targetRef"] = map[string]any{"name": strings.Repeat("x", 40000)} }),
 	)
 	message := h.requireCondition(h.pollNamed("hangs"), v1alpha1.ConditionReady, metav1.ConditionFalse, v1alpha1.ReasonInvalidSpec)
 	assert.Contains(t, message, "spec.metrics[0].targetPerReplica: must be a decimal number")
@@ -219,14 +219,14 @@ func TestABindingThatCannotBeUsedIsSaidWithItsWayOut(t *testing.T) {
 				"apiVersion": v1alpha1.GroupVersion.String(), "kind": "ScaleBinding",
 				"metadata": map[string]any{"name": "web", "namespace": h.namespace}, "spec": spec,
 			}}
-			h.storePastTheSchema("scalebindings", broken)
+			h.createBypassingSchema("scalebindings", broken)
 
 			h.advance(pollInterval)
 			_, err := h.reconcile("web")
 			require.Error(t, err)
 			message := h.requireCondition(h.get("web"), v1alpha1.ConditionReady, metav1.ConditionFalse, v1alpha1.ReasonEvaluationFailed)
 			assert.Contains(t, message, "delete scalebinding web")
-			assert.ErrorContains(t, admin.Create(t.Context(), h.another("next").Obj()), "delete scalebinding web")
+			assert.ErrorContains(t, admin.Create(t.Context(), h.autoscalerNamed("next").Obj()), "delete scalebinding web")
 
 			h.delete(broken)
 			h.poll()

@@ -15,15 +15,15 @@ import (
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 )
 
-// limits are those of the simulation's AutoScaler.
+// limits configures the simulated AutoScaler.
 type limits struct {
 	window, interval, period time.Duration
-	upWindow                 time.Duration // none, if 0
+	upWindow                 time.Duration // 0 disables the window
 	upStep, downStep         int32
-	added                    int32 // within period; no rate, if 0
+	added                    int32 // replicas per period; 0 disables the rate
 }
 
-// loadFrom is a load from a time of the simulation on.
+// loadFrom sets the load starting at an offset into the simulation.
 type loadFrom struct {
 	from time.Duration
 	load float64
@@ -34,36 +34,35 @@ const loadPerReplica = 100
 
 func demand(load float64) int32 { return int32(math.Ceil(load / loadPerReplica)) }
 
-// seen is a demand that a process has read.
-type seen struct {
+// observation is a demand that a process has read.
+type observation struct {
 	at     time.Time
 	demand int32
 }
 
-// written is a replica count that was stored, and the number of the process that wrote it.
-type written struct {
+// scaleWrite records a replica change and the process that made it.
+type scaleWrite struct {
 	at       time.Time
 	from, to int32
 	process  int
 }
 
-func (w written) String() string {
+func (w scaleWrite) String() string {
 	return fmt.Sprintf("%s %d→%d", w.at.Format("04:05"), w.from, w.to)
 }
 
-// simulation evaluates the AutoScaler of one Deployment by one process after another, and
-// records what they read and write.
+// simulation reconciles one AutoScaler across operator restarts and records all reads and writes.
 type simulation struct {
 	*harness
 	limits
 	loads   []loadFrom
 	started time.Time
 	faults  *faults
-	seen    []seen
-	writes  []written
+	seen    []observation
+	writes  []scaleWrite
 	count   int32
 	process int
-	deaths  int
+	crashes int
 }
 
 func simulate(t *testing.T, l limits, replicas int32, loads ...loadFrom) *simulation {
@@ -98,22 +97,21 @@ func (s *simulation) load() float64 {
 	return load
 }
 
-// start replaces the process by a new one, which knows only what is stored.
+// start simulates a new process without in-memory state.
 func (s *simulation) start() {
 	s.Helper()
 	s.process++
 	s.faults = &faults{at: -1, scaled: func() {
 		to := s.replicas()
-		s.writes = append(s.writes, written{s.clock.Now(), s.count, to, s.process})
+		s.writes = append(s.writes, scaleWrite{s.clock.Now(), s.count, to, s.process})
 		s.count = to
 	}}
 	s.reconciler = s.newReconciler(newClient(s.T, s.faults.roundTrip), &loadSampler{s, s.faults}, s.faults)
 }
 
-// evaluate evaluates once, with a fault of the nth call; negative: none. It reports whether
-// the process has died of it.
-func (s *simulation) evaluate(n int, what fault) (died bool, err error) {
-	s.faults.begin(n, what)
+// evaluate reconciles once with a fault in the nth call, or no fault if n is negative.
+func (s *simulation) evaluate(n int, injected fault) (died bool, err error) {
+	s.faults.begin(n, injected)
 	_, err = s.reconcile("web")
 	return s.faults.dead, err
 }
@@ -124,8 +122,8 @@ func (s *simulation) mustEvaluate() {
 	require.NoError(s, err)
 }
 
-// until evaluates at every poll until a time of the simulation.
-func (s *simulation) until(end time.Duration) {
+// runUntil evaluates at every poll until the given offset.
+func (s *simulation) runUntil(end time.Duration) {
 	s.Helper()
 	for s.elapsed() < end {
 		s.mustEvaluate()
@@ -133,21 +131,21 @@ func (s *simulation) until(end time.Duration) {
 	}
 }
 
-// reaches evaluates until the count is as wanted, which it must be by this time.
-func (s *simulation) reaches(count int32, end time.Duration) {
+// assertReaches evaluates until the count is reached, and fails if that takes until after end.
+func (s *simulation) assertReaches(count int32, end time.Duration) {
 	s.Helper()
 	for s.elapsed() < end && s.count != count {
-		s.until(s.elapsed() + 1)
+		s.runUntil(s.elapsed() + 1)
 	}
 	assert.Equal(s, count, s.replicas(), "%v", s.writes)
 }
 
-// strike evaluates with a fault. A process that dies has a successor, which evaluates at the
-// next poll, and again a moment later. A call that fails is tried again a moment later.
-func (s *simulation) strike(n int, what fault) {
+// injectFault evaluates with a fault and retries a second later. If the process dies, a new one
+// evaluates at the next poll and again a second later.
+func (s *simulation) injectFault(n int, injected fault) {
 	s.Helper()
-	if died, _ := s.evaluate(n, what); died || n >= len(s.faults.calls) {
-		s.deaths++
+	if died, _ := s.evaluate(n, injected); died || n >= len(s.faults.calls) {
+		s.crashes++
 		s.start()
 		s.advance(pollInterval)
 		s.mustEvaluate()
@@ -157,38 +155,38 @@ func (s *simulation) strike(n int, what fault) {
 	s.advance(pollInterval - time.Second)
 }
 
-// verify checks that all writes have kept the limits, by what the processes had read.
+// verify checks that every write respected the limits, given the observed demand.
 func (s *simulation) verify() {
 	s.Helper()
-	for i, is := range s.writes {
-		assert.NotEqual(s, is.from, is.to)
+	for i, write := range s.writes {
+		assert.NotEqual(s, write.from, write.to)
 		var changed, changedInPeriod int32 // by the same process: steps are not stored
-		for _, was := range s.writes[:i+1] {
-			step := was.to - was.from
-			if was.process == is.process && is.at.Sub(was.at) < s.period {
+		for _, earlier := range s.writes[:i+1] {
+			step := earlier.to - earlier.from
+			if earlier.process == write.process && write.at.Sub(earlier.at) < s.period {
 				changedInPeriod += step
 			}
-			if was.process == is.process && is.at.Sub(was.at) < pollInterval {
+			if earlier.process == write.process && write.at.Sub(earlier.at) < pollInterval {
 				changed += step
 			}
-			if is.to < is.from && step < 0 && was != is {
-				assert.GreaterOrEqual(s, is.at.Sub(was.at), s.interval, "%s: the interval; %v", is, s.writes)
+			if write.to < write.from && step < 0 && earlier != write {
+				assert.GreaterOrEqual(s, write.at.Sub(earlier.at), s.interval, "%s: the interval; %v", write, s.writes)
 			}
 		}
 		if changedInPeriod > s.added {
-			assert.LessOrEqual(s, changed, s.upStep, "%s: the step up and the rate; %v", is, s.writes)
+			assert.LessOrEqual(s, changed, s.upStep, "%s: the step up and the rate; %v", write, s.writes)
 		}
-		assert.GreaterOrEqual(s, changed, -s.downStep, "%s: the step down; %v", is, s.writes)
-		if is.to < is.from {
-			assert.GreaterOrEqual(s, is.at.Sub(s.seen[0].at), s.window, "%s: the first window is not over", is)
+		assert.GreaterOrEqual(s, changed, -s.downStep, "%s: the step down; %v", write, s.writes)
+		if write.to < write.from {
+			assert.GreaterOrEqual(s, write.at.Sub(s.seen[0].at), s.window, "%s: the first window is not over", write)
 		}
-		for _, was := range s.seen {
-			switch since := is.at.Sub(was.at); {
+		for _, earlier := range s.seen {
+			switch since := write.at.Sub(earlier.at); {
 			case since <= 0:
-			case is.to < is.from && since < s.window:
-				assert.LessOrEqual(s, was.demand, is.to, "%s: a demand of %d was seen %s before; %v", is, was.demand, since, s.writes)
-			case is.to > is.from && since < s.upWindow:
-				assert.GreaterOrEqual(s, was.demand, is.to, "%s: a demand of %d was seen %s before; %v", is, was.demand, since, s.writes)
+			case write.to < write.from && since < s.window:
+				assert.LessOrEqual(s, earlier.demand, write.to, "%s: a demand of %d was seen %s before; %v", write, earlier.demand, since, s.writes)
+			case write.to > write.from && since < s.upWindow:
+				assert.GreaterOrEqual(s, earlier.demand, write.to, "%s: a demand of %d was seen %s before; %v", write, earlier.demand, since, s.writes)
 			}
 		}
 	}

@@ -76,7 +76,7 @@ func TestADayOfNoisyLoadCausesAtMostOneStatusWriteInFiveMinutes(t *testing.T) {
 		require.NoError(t, err)
 	}
 	t.Logf("%d status writes, %d scale writes", h.statusWrites.Load(), h.scaleWrites.Load())
-	assert.LessOrEqual(t, h.statusWrites.Load()-h.scaleWrites.Load(), int32(day/(5*time.Minute)), "writes while the count stays")
+	assert.LessOrEqual(t, h.statusWrites.Load()-h.scaleWrites.Load(), int32(day/(5*time.Minute)), "status writes without a scale write")
 }
 
 // Helm 4 fails a release whose Deployment changes at the moment when its wait ends.
@@ -117,7 +117,7 @@ func TestNothingOldStandsWhenAnEvaluationEndsEarly(t *testing.T) {
 			assert.Nil(t, a.Status.RecommendedReplicas)
 			assert.Nil(t, a.Status.LastDecision)
 			if a.Status.TargetUID == "" {
-				assert.Nil(t, a.Status.AppliedReplicas, "of another Deployment")
+				assert.Nil(t, a.Status.AppliedReplicas, "the count belonged to the previous target")
 			}
 		})
 	}
@@ -237,7 +237,6 @@ func TestOnlyAnAutoScalerThatIsEvaluatedQueriesItsMetrics(t *testing.T) {
 	}
 }
 
-// deleteProfile deletes the AutoScaler's profile.
 func (h *harness) deleteProfile() {
 	h.Helper()
 	h.delete(builders.MakeMetricProfile(h.namespace + "-total").Obj())
