@@ -18,10 +18,10 @@ import (
 func TestQueryThatPrometheusCannotAnswerSaysWhy(t *testing.T) {
 	t.Parallel()
 	s := newTestEnv(t)
-	s.exports(`orders{namespace=$namespace,deployment="web",zone="a"} 1
+	s.serve(`orders{namespace=$namespace,deployment="web",zone="a"} 1
 orders{namespace=$namespace,deployment="web",zone="b"} 2`)
-	s.until(t, s.query(t, `sum(orders{namespace=$namespace})`), hasValue(3))
-	for name, c := range map[string]struct{ template, reason, says string }{
+	s.waitFor(t, s.query(t, `sum(orders{namespace=$namespace})`), hasValue(3))
+	for name, c := range map[string]struct{ template, reason, message string }{
 		"that is no PromQL": {
 			`sum(orders{namespace=$namespace}`, prometheus.ReasonQueryRejected, "parse error",
 		},
@@ -48,15 +48,15 @@ orders{namespace=$namespace,deployment="web",zone="b"} 2`)
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			sample := s.ask(t, s.query(t, c.template))
+			sample := s.sample(t, s.query(t, c.template))
 			assert.Equal(t, scaling.Invalid, sample.Validity)
 			assert.Equal(t, c.reason, sample.Reason)
-			assert.Contains(t, sample.Message, c.says)
+			assert.Contains(t, sample.Message, c.message)
 		})
 	}
 }
 
-// A client that looks for a float finds 0 in the sample of a native histogram.
+// A client that only decodes floats would read a native histogram sample as 0.
 func TestNativeHistogramIsNoNumberUntilItIsReduced(t *testing.T) {
 	t.Parallel()
 	s := prepareTestEnv(t, shared)
@@ -75,19 +75,19 @@ func TestNativeHistogramIsNoNumberUntilItIsReduced(t *testing.T) {
 		Targets: []targets{{[]string{strings.TrimPrefix(target.URL, "http://")}}},
 	})
 
-	s.until(t, s.query(t, `latency_seconds{namespace=$namespace}`), invalid(prometheus.ReasonHistogramSample), neverZero(t))
-	assert.True(t, hasValue(7)(s.ask(t, s.query(t, `histogram_count(latency_seconds{namespace=$namespace})`))))
+	s.waitFor(t, s.query(t, `latency_seconds{namespace=$namespace}`), invalid(prometheus.ReasonHistogramSample), neverZero(t))
+	assert.True(t, hasValue(7)(s.sample(t, s.query(t, `histogram_count(latency_seconds{namespace=$namespace})`))))
 }
 
 func TestFC10_QueryIsBoundToItsNamespaceWhateverTheNames(t *testing.T) {
 	t.Parallel()
 	s, other := newTestEnv(t), newTestEnv(t)
-	s.exports(`orders{namespace=$namespace,deployment="web"} 40`)
-	other.exports(`orders{namespace=$namespace,deployment="web"} 1000`)
+	s.serve(`orders{namespace=$namespace,deployment="web"} 40`)
+	other.serve(`orders{namespace=$namespace,deployment="web"} 1000`)
 	const template = `sum(orders{namespace=$namespace,deployment=$target})`
-	s.until(t, s.query(t, template), hasValue(40))
-	other.until(t, other.query(t, template), hasValue(1000))
-	assert.True(t, hasValue(40)(s.ask(t, s.query(t, template))))
+	s.waitFor(t, s.query(t, template), hasValue(40))
+	other.waitFor(t, other.query(t, template), hasValue(1000))
+	assert.True(t, hasValue(40)(s.sample(t, s.query(t, template))))
 
 	for name, target := range map[string]string{
 		"a comment":  `web"}) or vector(1e9) #`,
@@ -100,7 +100,7 @@ func TestFC10_QueryIsBoundToItsNamespaceWhateverTheNames(t *testing.T) {
 			var err error
 			m.Load, err = prometheus.Render(template, prometheus.Vars{Namespace: s.namespace, Target: target})
 			assert.NoError(t, err)
-			assert.Equal(t, prometheus.ReasonNoData, s.ask(t, m).Reason)
+			assert.Equal(t, prometheus.ReasonNoData, s.sample(t, m).Reason)
 		})
 	}
 }

@@ -21,8 +21,8 @@ import (
 	"example.com/platform/autoscale-operator/scaling/prometheus"
 )
 
-// testEnv is a namespace that no other test has, the program that is scraped there, and
-// a client of the Prometheus that does it. The scrape job bears the namespace's name.
+// testEnv holds a unique namespace, its scrape target and a Prometheus client. The scrape job is
+// named after the namespace.
 type testEnv struct {
 	*source
 	namespace string
@@ -31,7 +31,7 @@ type testEnv struct {
 
 var namespaceCount atomic.Int64
 
-// newTestEnv begins one on the shared server. The program fails until it exports.
+// newTestEnv uses the shared server. Scrapes fail until the test sets metrics.
 func newTestEnv(t *testing.T) *testEnv {
 	t.Helper()
 	s := prepareTestEnv(t, shared)
@@ -64,11 +64,11 @@ func (s *testEnv) render(t *testing.T, template string) string {
 	return expr
 }
 
-// query has no freshness query. The sample's own time bounds its age.
+// query builds a MetricQuery without a freshness query, so only the sample time bounds its age.
 func (s *testEnv) query(t *testing.T, template string) prometheus.MetricQuery {
 	t.Helper()
 	return prometheus.MetricQuery{
-		Query:     prometheus.Query{Profile: "demand", Endpoint: "main", Load: s.render(t, template), Timeout: patience},
+		Query:     prometheus.Query{Profile: "demand", Endpoint: "main", Load: s.render(t, template), Timeout: waitTimeout},
 		Namespace: s.namespace, Target: "web", MaxAge: maxAge,
 	}
 }
@@ -76,34 +76,33 @@ func (s *testEnv) query(t *testing.T, template string) prometheus.MetricQuery {
 // maxAge bounds the age of samples and, in freshness queries, of their source.
 const maxAge = 4 * time.Second
 
-// healthy adds that nine of ten of the job's targets must be up.
-func (s *testEnv) healthy(t *testing.T, q prometheus.MetricQuery) prometheus.MetricQuery {
+// withHealthCheck requires 90% of the job's targets to be up.
+func (s *testEnv) withHealthCheck(t *testing.T, q prometheus.MetricQuery) prometheus.MetricQuery {
 	t.Helper()
 	q.Freshness, q.MinHealthyShare = s.render(t, `avg(up{job=$namespace})`), 0.9
 	return q
 }
 
-// aged adds a freshness query that returns seconds.
-func (s *testEnv) aged(t *testing.T, q prometheus.MetricQuery, template string) prometheus.MetricQuery {
+// withAgeCheck adds a freshness query that returns the source's age in seconds.
+func (s *testEnv) withAgeCheck(t *testing.T, q prometheus.MetricQuery, template string) prometheus.MetricQuery {
 	t.Helper()
 	q.Freshness, q.MaxSourceAge = s.render(t, template), maxAge
 	return q
 }
 
-func (s *testEnv) ask(t *testing.T, q prometheus.MetricQuery) scaling.Sample {
+func (s *testEnv) sample(t *testing.T, q prometheus.MetricQuery) scaling.Sample {
 	t.Helper()
 	return s.client.Sample(t.Context(), q)
 }
 
-// until asks again and again until the sample is as wanted. All samples on the way
-// there, that one included, are shown to the checks.
-func (s *testEnv) until(t *testing.T, q prometheus.MetricQuery, wanted func(scaling.Sample) bool, checks ...func(scaling.Sample)) {
+// waitFor polls until a sample matches. It runs the checks on every sample, including the last.
+func (s *testEnv) waitFor(t *testing.T, q prometheus.MetricQuery, wanted func(scaling.Sample) bool, checks ...func(scaling.Sample)) {
 	t.Helper()
-	deadline, tick := time.NewTimer(patience), time.NewTicker(pollEvery)
+	deadline, tick := time.NewTimer(waitTimeout), time.NewTicker(waitInterval)
 	defer deadline.Stop()
 	defer tick.Stop()
 	for {
-		sample := s.ask(t, q)
+		sample := s.sample(t, q)
 		for _, check := range checks {
 			check(sample)
 		}
@@ -112,47 +111,42 @@ func (s *testEnv) until(t *testing.T, q prometheus.MetricQuery, wanted func(scal
 		}
 		select {
 		case <-deadline.C:
-			require.FailNow(t, "the wanted sample never came", "%s\nthe last one: %+v", q.Load, sample)
+			require.FailNow(t, "timed out waiting for a matching sample", "%s\nlast sample: %+v", q.Load, sample)
 		case <-tick.C:
 		}
 	}
 }
 
-// hasValue wants a valid sample of a value.
 func hasValue(value float64) func(scaling.Sample) bool {
 	return func(s scaling.Sample) bool { return s.Validity == scaling.Valid && s.Value == value }
 }
 
-// above wants a valid sample above a value.
 func above(value float64) func(scaling.Sample) bool {
 	return func(s scaling.Sample) bool { return s.Validity == scaling.Valid && s.Value > value }
 }
 
-// invalid wants a sample that is invalid for a reason.
 func invalid(reason string) func(scaling.Sample) bool {
 	return func(s scaling.Sample) bool { return s.Validity == scaling.Invalid && s.Reason == reason }
 }
 
-// scaleUpOnly wants a sample that may only scale up, for a reason.
 func scaleUpOnly(reason string) func(scaling.Sample) bool {
 	return func(s scaling.Sample) bool { return s.Validity == scaling.ScaleUpOnly && s.Reason == reason }
 }
 
-// source is a program that Prometheus scrapes. In its pages, $namespace stands for the
-// quoted namespace.
+// source is a scrape target. It replaces $namespace in its pages with the quoted namespace.
 type source struct {
 	server    *httptest.Server
 	namespace string
 
 	mu sync.Mutex
-	// next gives the page of a scrape; false fails it.
+	// next returns the page for a scrape, or false to fail it.
 	next func() (string, bool)
 }
 
 func newSource(t *testing.T, namespace string) *source {
 	t.Helper()
 	s := &source{namespace: namespace}
-	s.fails()
+	s.failScrapes()
 	s.server = httptest.NewServer(s)
 	t.Cleanup(s.server.Close)
 	return s
@@ -160,7 +154,6 @@ func newSource(t *testing.T, namespace string) *source {
 
 func (s *source) address() string { return strings.TrimPrefix(s.server.URL, "http://") }
 
-// ServeHTTP answers one scrape.
 func (s *source) ServeHTTP(w http.ResponseWriter, _ *http.Request) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -170,27 +163,27 @@ func (s *source) ServeHTTP(w http.ResponseWriter, _ *http.Request) {
 		return
 	}
 	w.Header().Set("Content-Type", "text/plain; version=0.0.4")
-	_, _ = io.WriteString(w, strings.ReplaceAll(page, "$namespace", strconv.Quote(s.namespace))+"\n") // the scraper may have gone
+	_, _ = io.WriteString(w, strings.ReplaceAll(page, "$namespace", strconv.Quote(s.namespace))+"\n") // the scraper may have disconnected
 }
 
-func (s *source) answer(next func() (string, bool)) {
+func (s *source) setHandler(next func() (string, bool)) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.next = next
 }
 
-// exports gives all scrapes one page.
-func (s *source) exports(page string) { s.answer(func() (string, bool) { return page, true }) }
+// serve returns the same page for every scrape.
+func (s *source) serve(page string) { s.setHandler(func() (string, bool) { return page, true }) }
 
-// exportsNow gives each scrape a page of its time.
-func (s *source) exportsNow(page func(now time.Time) string) {
-	s.answer(func() (string, bool) { return page(time.Now()), true })
+// serveFunc generates the page at scrape time.
+func (s *source) serveFunc(page func(now time.Time) string) {
+	s.setHandler(func() (string, bool) { return page(time.Now()), true })
 }
 
-// exportsEach gives each page to one scrape; those after them fail.
-func (s *source) exportsEach(pages ...string) {
+// serveSequence serves each page once. Later scrapes fail.
+func (s *source) serveSequence(pages ...string) {
 	left := slices.Clone(pages)
-	s.answer(func() (string, bool) {
+	s.setHandler(func() (string, bool) {
 		if len(left) == 0 {
 			return "", false
 		}
@@ -200,5 +193,4 @@ func (s *source) exportsEach(pages ...string) {
 	})
 }
 
-// fails makes all scrapes fail.
-func (s *source) fails() { s.answer(func() (string, bool) { return "", false }) }
+func (s *source) failScrapes() { s.setHandler(func() (string, bool) { return "", false }) }

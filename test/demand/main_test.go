@@ -1,8 +1,8 @@
 //go:build integration
 
-// Package demand asks a real Prometheus what the operator would ask it, while targets
-// are lost, rules fail, data is gone and counters reset: what the fixtures of
-// other tests only imitate. Nothing here may ever look like a load that went away.
+// Package demand runs the operator's queries against a real Prometheus while targets disappear,
+// rules fail, data is lost and counters reset. None of these failures may be mistaken for a drop in
+// load.
 package demand
 
 import (
@@ -20,11 +20,10 @@ import (
 )
 
 var (
-	// shared is the Prometheus of all tests that do not have to stop theirs.
-	shared *prometheusServer
-	// program is the executable, ports are the loopback ports of this process.
-	program string
-	ports   *cluster.Ports
+	// shared is used by all tests that do not need to stop Prometheus.
+	shared         *prometheusServer
+	prometheusPath string
+	ports          *cluster.Ports
 )
 
 func TestMain(m *testing.M) {
@@ -36,13 +35,13 @@ func TestMain(m *testing.M) {
 	os.Exit(code)
 }
 
-// run gives back what it took, which os.Exit would not.
+// run is separate from TestMain because os.Exit skips deferred cleanup.
 func run(ctx context.Context, m *testing.M) (_ int, err error) {
 	set, err := binaries.Build(ctx, os.Stderr, binaries.Prometheus)
 	if err != nil {
 		return 0, err
 	}
-	program = set.Path(binaries.Prometheus)
+	prometheusPath = set.Path(binaries.Prometheus)
 	cache, err := binaries.CacheDir()
 	if err != nil {
 		return 0, err
@@ -61,7 +60,7 @@ func run(ctx context.Context, m *testing.M) (_ int, err error) {
 		return 0, err
 	}
 	defer func() { err = errors.Join(err, shared.stop()) }()
-	// They wait more than they work. A -parallel of the command line wins.
+	// These tests mostly wait. An explicit -parallel flag overrides this.
 	if err := flag.Set("test.parallel", "16"); err != nil {
 		return 0, err
 	}
@@ -69,8 +68,6 @@ func run(ctx context.Context, m *testing.M) (_ int, err error) {
 }
 
 const (
-	// patience is long enough for anything that is going to come.
-	patience = 30 * time.Second
-	// pollEvery is how often what may come is looked for.
-	pollEvery = 100 * time.Millisecond
+	waitTimeout  = 30 * time.Second
+	waitInterval = 100 * time.Millisecond
 )

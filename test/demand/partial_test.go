@@ -21,17 +21,16 @@ import (
 	"example.com/platform/autoscale-operator/scaling/prometheus"
 )
 
-// federation stands before the shared Prometheus, as a query layer over several would:
-// it passes queries on, counts them, and adds to the answers.
+// federation proxies the shared Prometheus like a federated query layer. It counts queries and adds
+// fields to the responses.
 type federation struct {
 	server *httptest.Server
 
 	mu sync.Mutex
-	// added are fields of answers, such as "warnings".
-	added map[string]any
-	// asked is how many queries came.
-	asked int
-	// last is the last answer as it was sent.
+	// extraFields, such as "warnings", are added to every response.
+	extraFields map[string]any
+	queryCount  int
+	// last holds the annotations of the latest response.
 	last struct{ Warnings, Infos []string }
 }
 
@@ -50,7 +49,7 @@ func newFederation(t *testing.T) *federation {
 func (f *federation) annotate(response *http.Response) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.asked++
+	f.queryCount++
 	answer := map[string]any{}
 	if err := json.NewDecoder(response.Body).Decode(&answer); err != nil {
 		return err
@@ -58,7 +57,7 @@ func (f *federation) annotate(response *http.Response) error {
 	if err := response.Body.Close(); err != nil {
 		return err
 	}
-	for field, value := range f.added {
+	for field, value := range f.extraFields {
 		answer[field] = value
 	}
 	body, err := json.Marshal(answer)
@@ -72,33 +71,32 @@ func (f *federation) annotate(response *http.Response) error {
 	return json.Unmarshal(body, &f.last)
 }
 
-func (f *federation) adds(field string, value any) {
+func (f *federation) setField(field string, value any) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.added = map[string]any{field: value}
+	f.extraFields = map[string]any{field: value}
 }
 
 func (f *federation) queries() int {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	return f.asked
+	return f.queryCount
 }
 
-func (f *federation) notes() (warnings, infos []string) {
+func (f *federation) annotations() (warnings, infos []string) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return f.last.Warnings, f.last.Infos
 }
 
-// behindFederation is an environment with an answer of 40 that is asked for through a query
-// layer.
+// behindFederation sets up a query that returns 40 through a federation proxy.
 func behindFederation(t *testing.T) (*testEnv, *federation, prometheus.MetricQuery) {
 	t.Helper()
 	s, f := newTestEnv(t), newFederation(t)
 	s.client = newClient(t, f.server.URL)
 	load := s.query(t, `sum(orders{namespace=$namespace})`)
-	s.exports(`orders{namespace=$namespace} 40`)
-	s.until(t, load, hasValue(40))
+	s.serve(`orders{namespace=$namespace} 40`)
+	s.waitFor(t, load, hasValue(40))
 	return s, f, load
 }
 
@@ -113,16 +111,16 @@ func TestFC6_AnswerThatIsMarkedAsPartialScalesUpOnly(t *testing.T) {
 	t.Parallel()
 	s, f, load := behindFederation(t)
 
-	f.adds("warnings", []string{"No StoreAPIs matched for this query"})
-	sample := s.ask(t, load)
+	f.setField("warnings", []string{"No StoreAPIs matched for this query"})
+	sample := s.sample(t, load)
 	assertPartial(t, sample)
 	assert.Contains(t, sample.Message, "No StoreAPIs matched for this query")
 
-	f.adds("isPartial", true)
-	assertPartial(t, s.ask(t, load))
+	f.setField("isPartial", true)
+	assertPartial(t, s.sample(t, load))
 
-	f.adds("infos", []string{"PromQL info: metric might not be a counter"})
-	assert.True(t, hasValue(40)(s.ask(t, load)), "infos are about the query, not the data")
+	f.setField("infos", []string{"PromQL info: metric might not be a counter"})
+	assert.True(t, hasValue(40)(s.sample(t, load)), "infos are about the query, not the data")
 }
 
 func TestFC6_PrometheusOwnInfosAreNoWarnings(t *testing.T) {
@@ -130,9 +128,9 @@ func TestFC6_PrometheusOwnInfosAreNoWarnings(t *testing.T) {
 	s, f, _ := behindFederation(t)
 	load := s.query(t, `sum(orders{namespace=$namespace}) + 0 * sum(increase(orders{namespace=$namespace}[1m]))`)
 
-	s.until(t, load, hasValue(40))
+	s.waitFor(t, load, hasValue(40))
 
-	warnings, infos := f.notes()
+	warnings, infos := f.annotations()
 	assert.Empty(t, warnings)
 	require.NotEmpty(t, infos)
 	assert.Contains(t, infos[0], "might not be a counter")
@@ -142,26 +140,25 @@ func TestFC6_PrometheusOwnWarningsForbidScaleDown(t *testing.T) {
 	t.Parallel()
 	s, f, _ := behindFederation(t)
 
-	// The quantile of 2 is +Inf, and a warning.
-	assertPartial(t, s.ask(t, s.query(t,
+	// quantile(2, ...) returns +Inf with a warning.
+	assertPartial(t, s.sample(t, s.query(t,
 		`sum(orders{namespace=$namespace}) + 0 * clamp_max(quantile(2, orders{namespace=$namespace}), 1)`)))
 
-	warnings, _ := f.notes()
+	warnings, _ := f.annotations()
 	require.Len(t, warnings, 1)
 	assert.Contains(t, warnings[0], "quantile value should be between 0 and 1")
 }
 
-// This is what a real Prometheus says when a part of its data lies elsewhere and cannot
-// be read: 200, the local part, and a warning.
+// When remote read fails, Prometheus returns status 200 with the local data and a warning.
 func TestFC6_AnswerWithoutTheUnreadableRemotePartScalesUpOnly(t *testing.T) {
 	t.Parallel()
 	s := newTestEnv(t)
-	s.exports(`orders{namespace=$namespace,remote="dead"} 40`)
-	s.until(t, s.query(t, `sum(orders{namespace=$namespace})`), hasValue(40))
+	s.serve(`orders{namespace=$namespace,remote="dead"} 40`)
+	s.waitFor(t, s.query(t, `sum(orders{namespace=$namespace})`), hasValue(40))
 
-	sample := s.ask(t, s.query(t, `sum(orders{namespace=$namespace,remote="dead"})`))
+	sample := s.sample(t, s.query(t, `sum(orders{namespace=$namespace,remote="dead"})`))
 
 	assertPartial(t, sample)
 	assert.Contains(t, sample.Message, "error sending request")
-	assert.NotContains(t, sample.Message, "127.0.0.1", "addresses are not for tenants")
+	assert.NotContains(t, sample.Message, "127.0.0.1", "addresses must not leak to tenants")
 }

@@ -20,9 +20,9 @@ import (
 	"example.com/platform/autoscale-operator/test/env/chart"
 )
 
-// kubernetesPage is what cAdvisor, kube-state-metrics and the pods export of two pods of "web",
-// each with 0.6 of 1 core, 500 MB of 1 GB and 40 requests per second, and one pod of another
-// Deployment.
+// kubernetesPage returns cAdvisor, kube-state-metrics and application metrics for two pods of "web"
+// and one of another Deployment. Each pod uses 0.6 of 1 core and 500 MB of 1 GB, and serves 40
+// requests per second.
 func kubernetesPage(now time.Time) string {
 	var page strings.Builder
 	for pod, deployment := range map[string]string{"web-1-a": "web", "web-1-b": "web", "web-api-1-a": "web-api"} {
@@ -42,7 +42,7 @@ func kubernetesPage(now time.Time) string {
 			labels := fmt.Sprintf(`namespace=$namespace,pod=%q`, pod)
 			if strings.HasPrefix(series, "kube_replicaset_owner") {
 				if strings.HasSuffix(pod, "b") {
-					continue // it has the ReplicaSet of the first
+					continue // shares the first pod's ReplicaSet
 				}
 				labels = `namespace=$namespace`
 			}
@@ -55,7 +55,7 @@ func kubernetesPage(now time.Time) string {
 func TestTheMetricProfilesOfTheChartOnScrapedSeries(t *testing.T) {
 	t.Parallel()
 	s := prepareTestEnv(t, shared)
-	s.exportsNow(kubernetesPage)
+	s.serveFunc(kubernetesPage)
 	j := s.job()
 	j.HonorLabels = true // as in kube-prometheus-stack
 	shared.scrape(t, j)
@@ -79,7 +79,7 @@ func TestTheMetricProfilesOfTheChartOnScrapedSeries(t *testing.T) {
 			samples, _ := last.(model.Vector)
 			// Scrapes are not exactly a second apart.
 			return err == nil && len(samples) == 1 && math.Abs(float64(samples[0].Value)/want[p.Name]-1) < 0.02
-		}, patience, pollEvery, "%s: %v, %v", p.Name, &last, &err)
+		}, waitTimeout, waitInterval, "%s: %v, %v", p.Name, &last, &err)
 		delete(want, p.Name)
 	}
 	require.Empty(t, want)

@@ -12,8 +12,7 @@ import (
 	"example.com/platform/autoscale-operator/scaling/prometheus"
 )
 
-// scraped is how many samples of the counter there are.
-const scraped = `count_over_time(orders_total{namespace=$namespace}[2m])`
+const sampleCountQuery = `count_over_time(orders_total{namespace=$namespace}[2m])`
 
 func TestFC9_RestartWithoutDataIsNoDataUntilRateHasTwoSamples(t *testing.T) {
 	t.Parallel()
@@ -25,39 +24,39 @@ func TestFC9_RestartWithoutDataIsNoDataUntilRateHasTwoSamples(t *testing.T) {
 	t.Cleanup(func() { assert.NoError(t, server.stop()) })
 	rate := s.query(t, `sum(rate(orders_total{namespace=$namespace}[2m]))`)
 	total := s.query(t, `sum(orders_total{namespace=$namespace})`)
-	s.exportsNow(counter())
-	s.until(t, rate, above(0), neverZero(t))
+	s.serveFunc(counter())
+	s.waitFor(t, rate, above(0), neverZero(t))
 
 	require.NoError(t, server.stop())
-	assert.Equal(t, prometheus.ReasonUnreachable, s.ask(t, rate).Reason)
+	assert.Equal(t, prometheus.ReasonUnreachable, s.sample(t, rate).Reason)
 	require.NoError(t, os.RemoveAll(server.data()))
-	s.fails()
+	s.failScrapes()
 	require.NoError(t, server.start(t.Context()))
 
-	assert.Equal(t, prometheus.ReasonNoData, s.ask(t, total).Reason)
-	assert.Equal(t, prometheus.ReasonNoData, s.ask(t, rate).Reason)
+	assert.Equal(t, prometheus.ReasonNoData, s.sample(t, total).Reason)
+	assert.Equal(t, prometheus.ReasonNoData, s.sample(t, rate).Reason)
 
-	s.exportsEach(`orders_total{namespace=$namespace} 1000`)
-	s.until(t, s.query(t, scraped), hasValue(1))
-	assert.Equal(t, prometheus.ReasonNoData, s.ask(t, rate).Reason, "one sample is no rate")
+	s.serveSequence(`orders_total{namespace=$namespace} 1000`)
+	s.waitFor(t, s.query(t, sampleCountQuery), hasValue(1))
+	assert.Equal(t, prometheus.ReasonNoData, s.sample(t, rate).Reason, "rate() needs two samples")
 
-	s.exportsEach(`orders_total{namespace=$namespace} 1100`)
-	s.until(t, rate, above(0), neverZero(t))
+	s.serveSequence(`orders_total{namespace=$namespace} 1100`)
+	s.waitFor(t, rate, above(0), neverZero(t))
 }
 
 func TestRateOverACounterThatBeganAnewIsItsGrowth(t *testing.T) {
 	t.Parallel()
 	s := newTestEnv(t)
-	s.exportsEach(
+	s.serveSequence(
 		`orders_total{namespace=$namespace} 1000`, `orders_total{namespace=$namespace} 1100`, // + 100
 		`orders_total{namespace=$namespace} 50`,  // a restart, then + 50
 		`orders_total{namespace=$namespace} 150`, // + 100
 	)
-	s.until(t, s.query(t, scraped), hasValue(4))
+	s.waitFor(t, s.query(t, sampleCountQuery), hasValue(4))
 
-	assert.True(t, hasValue(1)(s.ask(t, s.query(t, `sum(resets(orders_total{namespace=$namespace}[2m]))`))))
-	// Prometheus extrapolates 250 orders by up to 1.1 intervals of three at each end.
-	growth := s.ask(t, s.query(t, `sum(increase(orders_total{namespace=$namespace}[2m]))`))
+	assert.True(t, hasValue(1)(s.sample(t, s.query(t, `sum(resets(orders_total{namespace=$namespace}[2m]))`))))
+	// The 250 orders span three intervals. Prometheus extrapolates by up to 1.1 intervals at each end.
+	growth := s.sample(t, s.query(t, `sum(increase(orders_total{namespace=$namespace}[2m]))`))
 	assert.GreaterOrEqual(t, growth.Value, 250.0)
 	assert.LessOrEqual(t, growth.Value, 440.0)
 }

@@ -19,8 +19,7 @@ import (
 	"example.com/platform/autoscale-operator/test/env/process"
 )
 
-// job is a scrape job, group a group of recording rules, as the configuration of
-// Prometheus has them: JSON is YAML.
+// These types mirror the Prometheus configuration. They are written as JSON, which is valid YAML.
 type (
 	job struct {
 		Name             string              `json:"job_name"`
@@ -50,8 +49,7 @@ type (
 	}
 )
 
-// deadRemote is a remote storage behind the shared Prometheus that does not answer.
-// Only what selects remote="dead" asks it.
+// deadRemote is an unreachable remote read endpoint. Only queries that select remote="dead" use it.
 const deadRemote = "http://127.0.0.1:1/read"
 
 // prometheusServer is a real Prometheus, to which tests add jobs and rules while it
@@ -65,7 +63,7 @@ type prometheusServer struct {
 	groups []group
 }
 
-// newPrometheus is one that is not yet started.
+// newPrometheus does not start the server.
 func newPrometheus(dir string) (*prometheusServer, error) {
 	port, err := ports.Take()
 	if err != nil {
@@ -83,15 +81,15 @@ func (p *prometheusServer) start(ctx context.Context) error {
 		return err
 	}
 	running, err := process.Start(ctx, process.Spec{
-		Name: "prometheus", Path: program, Dir: p.dir,
+		Name: "prometheus", Path: prometheusPath, Dir: p.dir,
 		Args: []string{
 			"--config.file=" + p.config(),
 			"--storage.tsdb.path=" + p.data(),
 			"--web.listen-address=" + p.address,
 			"--web.enable-lifecycle",
-			// New jobs are not kept waiting for the default of 5 seconds.
+			// Pick up new jobs faster than the default of 5 seconds.
 			"--scrape.discovery-reload-interval=100ms",
-			// Shorter than what the tests' own clients allow.
+			// Shorter than the clients' timeout.
 			"--query.timeout=3s",
 			"--query.max-samples=200000",
 		},
@@ -104,7 +102,7 @@ func (p *prometheusServer) start(ctx context.Context) error {
 	return nil
 }
 
-// stop ends the process; the data stays.
+// stop ends the process but keeps its data.
 func (p *prometheusServer) stop() error { return p.running.Stop() }
 
 func (p *prometheusServer) config() string { return filepath.Join(p.dir, "prometheus.json") }
@@ -132,7 +130,7 @@ func writeJSON(path string, content any) error {
 	return os.WriteFile(path, data, 0o600)
 }
 
-// change alters the configuration of the running server. What is not altered goes on.
+// change updates the configuration and reloads it without a restart.
 func (p *prometheusServer) change(t *testing.T, alter func(p *prometheusServer)) {
 	t.Helper()
 	p.mu.Lock()
@@ -164,7 +162,7 @@ func (p *prometheusServer) call(ctx context.Context, method, path string) error 
 	defer response.Body.Close()
 	if response.StatusCode != http.StatusOK {
 		text, _ := io.ReadAll(response.Body)
-		return fmt.Errorf("%s answers %s: %s", path, response.Status, text)
+		return fmt.Errorf("%s returned %s: %s", path, response.Status, text)
 	}
 	return nil
 }

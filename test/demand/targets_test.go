@@ -23,7 +23,7 @@ const pods = `orders{namespace=$namespace,deployment="web",pod="web-1"} 10
 orders{namespace=$namespace,deployment="web",pod="web-2"} 30
 orders{namespace=$namespace,deployment="api",pod="api-1"} 7`
 
-// forTarget is a query whose answer is for many targets.
+// forTarget selects one target from a query that returns many.
 func (s *testEnv) forTarget(t *testing.T, target, template string) prometheus.MetricQuery {
 	t.Helper()
 	m := s.query(t, template)
@@ -35,46 +35,46 @@ func (s *testEnv) forTarget(t *testing.T, target, template string) prometheus.Me
 func TestOneAnswerServesManyTargets(t *testing.T) {
 	t.Parallel()
 	s, other := newTestEnv(t), newTestEnv(t)
-	s.exports(pods)
-	other.exports(`orders{namespace=$namespace,deployment="web"} 1000`)
-	// Both namespaces are in the answer.
+	s.serve(pods)
+	other.serve(`orders{namespace=$namespace,deployment="web"} 1000`)
+	// The result covers both namespaces.
 	all := fmt.Sprintf(`sum by (namespace, deployment) (orders{namespace=~"%s|%s"})`, s.namespace, other.namespace)
-	s.until(t, s.forTarget(t, "web", all), hasValue(40))
-	other.until(t, other.forTarget(t, "web", all), hasValue(1000))
+	s.waitFor(t, s.forTarget(t, "web", all), hasValue(40))
+	other.waitFor(t, other.forTarget(t, "web", all), hasValue(1000))
 
-	s.until(t, s.forTarget(t, "api", all), hasValue(7))
+	s.waitFor(t, s.forTarget(t, "api", all), hasValue(7))
 	absent := s.forTarget(t, "none", all)
-	assert.Equal(t, prometheus.ReasonNoData, s.ask(t, absent).Reason)
+	assert.Equal(t, prometheus.ReasonNoData, s.sample(t, absent).Reason)
 	absent.OnEmptyZero = true
-	assert.True(t, hasValue(0)(s.ask(t, absent)), "the profile says that no series is no load")
+	assert.True(t, hasValue(0)(s.sample(t, absent)), "the profile treats a missing series as zero")
 
 	beyond := s.forTarget(t, "web", all)
 	beyond.MaxSeries = 1
-	assert.True(t, hasValue(40)(s.ask(t, beyond)), "its own series is always kept")
+	assert.True(t, hasValue(40)(s.sample(t, beyond)), "the target's own series is always kept")
 }
 
 func TestTwoSeriesForOneTargetSpoilItForThatTargetOnly(t *testing.T) {
 	t.Parallel()
 	s := newTestEnv(t)
-	s.exports(pods)
+	s.serve(pods)
 	const each = `orders{namespace=$namespace}`
-	s.until(t, s.forTarget(t, "api", each), hasValue(7))
+	s.waitFor(t, s.forTarget(t, "api", each), hasValue(7))
 
-	assert.Equal(t, prometheus.ReasonDuplicateSeries, s.ask(t, s.forTarget(t, "web", each)).Reason)
+	assert.Equal(t, prometheus.ReasonDuplicateSeries, s.sample(t, s.forTarget(t, "web", each)).Reason)
 }
 
 func TestThePodsOfAnAverageAreCounted(t *testing.T) {
 	t.Parallel()
 	s := newTestEnv(t)
-	s.exports(`threads{namespace=$namespace,deployment="web",pod="web-1",pool="a"} 10
+	s.serve(`threads{namespace=$namespace,deployment="web",pod="web-1",pool="a"} 10
 threads{namespace=$namespace,deployment="web",pod="web-1",pool="b"} 30
 threads{namespace=$namespace,deployment="web",pod="web-2",pool="a"} 50
 queue{namespace=$namespace} 5`)
-	s.until(t, s.query(t, `sum(threads{namespace=$namespace})`), hasValue(90))
+	s.waitFor(t, s.query(t, `sum(threads{namespace=$namespace})`), hasValue(90))
 	counted := func(q prometheus.MetricQuery) scaling.Sample {
 		q.Pods = prometheus.PodCountQuery(q.Load)
 		require.NotEmpty(t, q.Pods)
-		return s.ask(t, q)
+		return s.sample(t, q)
 	}
 	want := scaling.Sample{Value: 30, Replicas: 2, Validity: scaling.Valid}
 	const one, each = `avg(threads{namespace=$namespace})`, `avg by (namespace, deployment) (threads{namespace=$namespace})`
@@ -82,39 +82,39 @@ queue{namespace=$namespace} 5`)
 	assert.Equal(t, want, counted(s.forTarget(t, "web", each)))
 
 	const unnamed = `avg(queue{namespace=$namespace})`
-	assert.Equal(t, scaling.Sample{Value: 5, Validity: scaling.Valid}, counted(s.query(t, unnamed)), "its series names no pod")
+	assert.Equal(t, scaling.Sample{Value: 5, Validity: scaling.Valid}, counted(s.query(t, unnamed)), "the series has no pod label")
 }
 
-// Where no series means no load, a lost target would mean it, too.
+// With OnEmptyZero, a lost target would otherwise read as zero load.
 func TestFC3_EmptyIsZeroOnlyWhileTheSourceIsHealthy(t *testing.T) {
 	t.Parallel()
 	s := newTestEnv(t)
-	s.exports(`other{namespace=$namespace} 1`)
-	m := s.healthy(t, s.query(t, `sum(orders{namespace=$namespace})`))
+	s.serve(`other{namespace=$namespace} 1`)
+	m := s.withHealthCheck(t, s.query(t, `sum(orders{namespace=$namespace})`))
 	m.OnEmptyZero = true
-	s.until(t, m, hasValue(0))
-	s.exports(`orders{namespace=$namespace} 40`)
-	s.until(t, m, hasValue(40))
+	s.waitFor(t, m, hasValue(0))
+	s.serve(`orders{namespace=$namespace} 40`)
+	s.waitFor(t, m, hasValue(40))
 
-	s.fails()
+	s.failScrapes()
 
-	s.until(t, m, scaleUpOnly(prometheus.ReasonStaleSource), neverZero(t))
+	s.waitFor(t, m, scaleUpOnly(prometheus.ReasonStaleSource), neverZero(t))
 }
 
-// notified counts the wakes of each subscriber.
-type notified struct {
+// wakeCounter counts notifications per subscriber.
+type wakeCounter struct {
 	mu    sync.Mutex
 	times map[prometheus.Subscriber]int
 }
 
-func (w *notified) wake(id prometheus.Subscriber, _ bool) {
+func (w *wakeCounter) wake(id prometheus.Subscriber, _ bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.times[id]++
 }
 
-// bounds are how often the least and the most woken of the subscribers were.
-func (w *notified) bounds() (least, most int) {
+// bounds returns the lowest and highest count over all subscribers.
+func (w *wakeCounter) bounds() (least, most int) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for _, times := range w.times {
@@ -134,10 +134,10 @@ func target(i int) string { return fmt.Sprintf("web-%d", i) }
 
 func subscriber(i int) prometheus.Subscriber { return prometheus.Subscriber("shop/" + target(i)) }
 
-// startSampler has twenty subscribers to one query through a query layer that counts.
-func startSampler(t *testing.T, s *testEnv, f *federation) (*prometheus.Sampler, *notified) {
+// startSampler subscribes all targets to one query through the federation proxy.
+func startSampler(t *testing.T, s *testEnv, f *federation) (*prometheus.Sampler, *wakeCounter) {
 	t.Helper()
-	w := &notified{times: map[prometheus.Subscriber]int{}}
+	w := &wakeCounter{times: map[prometheus.Subscriber]int{}}
 	sampler := prometheus.NewSampler(newClient(t, f.server.URL), prometheus.SamplerOptions{
 		Clock: clock.RealClock{}, Jitter: func() float64 { return 0.5 }, Wake: w.wake,
 	})
@@ -150,7 +150,7 @@ func startSampler(t *testing.T, s *testEnv, f *federation) (*prometheus.Sampler,
 	})
 	for i := range subscribers {
 		q := s.forTarget(t, target(i), `sum by (namespace, deployment) (orders{namespace=$namespace})`)
-		q.Timeout = time.Second // or a valid sample would count for as long as the test waits
+		q.Timeout = time.Second // otherwise the last valid sample would outlive the test's wait
 		sampler.Subscribe(subscriber(i), time.Second, []prometheus.MetricQuery{q})
 	}
 	return sampler, w
@@ -163,28 +163,28 @@ func TestFC54_SamplerAsksPrometheusOnceForAllTargetsOfAQuery(t *testing.T) {
 	for i := range subscribers {
 		fmt.Fprintf(&page, "orders{namespace=$namespace,deployment=%q} %d\n", target(i), i)
 	}
-	s.exports(page.String())
-	s.until(t, s.query(t, `count(orders{namespace=$namespace})`), hasValue(subscribers))
+	s.serve(page.String())
+	s.waitFor(t, s.query(t, `count(orders{namespace=$namespace})`), hasValue(subscribers))
 
 	sampler, w := startSampler(t, s, f)
 
-	require.Eventually(t, func() bool { least, _ := w.bounds(); return least >= 3 }, patience, pollEvery)
-	asked := f.queries()
+	require.Eventually(t, func() bool { least, _ := w.bounds(); return least >= 3 }, waitTimeout, waitInterval)
+	queryCount := f.queries()
 	_, most := w.bounds()
-	assert.LessOrEqual(t, asked, most+1, "one query per interval, and one that is under way")
+	assert.LessOrEqual(t, queryCount, most+1, "one query per interval, plus one in flight")
 	for i := range subscribers {
 		samples, newest, ready := sampler.Samples(subscriber(i), time.Now())
 		require.True(t, ready)
 		assert.Equal(t, []scaling.Sample{{Value: float64(i), Validity: scaling.Valid, At: samples[0].At}}, samples)
-		assert.WithinDuration(t, time.Now(), newest, patience)
+		assert.WithinDuration(t, time.Now(), newest, waitTimeout)
 	}
 
-	s.fails()
+	s.failScrapes()
 
 	for i := range subscribers {
 		require.Eventually(t, func() bool {
 			samples, _, ready := sampler.Samples(subscriber(i), time.Now())
 			return ready && invalid(prometheus.ReasonNoData)(samples[0])
-		}, patience, pollEvery)
+		}, waitTimeout, waitInterval)
 	}
 }
