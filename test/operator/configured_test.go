@@ -21,7 +21,7 @@ import (
 	"example.com/platform/autoscale-operator/test/builders"
 )
 
-// documentedRules are the examples of docs/platform-rules.md.
+// documentedRules returns the examples in docs/platform-rules.md.
 func documentedRules(t *testing.T) string {
 	t.Helper()
 	text, err := os.ReadFile("../../docs/platform-rules.md")
@@ -36,7 +36,7 @@ func documentedRules(t *testing.T) string {
 
 // The packages webhook and webhook/rules test the details.
 func TestAdmissionFollowsTheConfiguration(t *testing.T) {
-	c, _ := operate(t, `
+	c, _ := startOperator(t, `
 defaults:
   pollIntervalSeconds: 60
   behavior: {scaleDownMaxStep: 3}
@@ -51,7 +51,7 @@ claims: {requirePermission: true}
 		assert.Equal(t, &v1alpha1.Behavior{ScaleDownMaxStep: new(intstr.FromInt32(3)), ScaleDownStabilizationSeconds: new(int32(300))}, a.Spec.Behavior)
 	})
 
-	// protected keeps the rule about scale-downs.
+	// protected satisfies the scale-down-protection rule.
 	protected := func(name string) *builders.AutoScaler { return c.autoscaler(name).Steps(5, 2).Window(300) }
 	t.Run("a takeover needs the verb claim", func(t *testing.T) {
 		grant := func(name string, rule rbacv1.PolicyRule) {
@@ -70,7 +70,7 @@ claims: {requirePermission: true}
 			return ""
 		}
 		grant("edit", rbacv1.PolicyRule{Resources: []string{"autoscalers"}, Verbs: []string{"*"}})
-		eventually(c, "", func() string { return create("before") }, "a first claim needs no permission but to create AutoScalers")
+		eventually(c, "", func() string { return create("before") }, "a first claim only needs permission to create AutoScalers")
 		c.awaitReason("before", v1alpha1.ConditionTargetAvailable, "False TargetNotFound", "an AutoScaler that the operator has not seen blocks its target for 45 s")
 		assert.Contains(t, create("after"), `AutoScaler "before" already scales`)
 		require.NoError(t, alice.Delete(t.Context(), protected("before").Obj()))
@@ -95,9 +95,9 @@ claims: {requirePermission: true}
 			}
 			return strings.Join(rules, ", ")
 		}, "all denials, in the order of the configuration")
-		others := int32(20 + 20) // of the AutoScalers above
+		others := int32(20 + 20) // maxReplicas of the AutoScalers above
 		assert.ErrorContains(t, c.user.Create(t.Context(), protected("api").Bounds(1, 101-others).Obj()), "exceed its budget")
 		assert.NoError(t, c.user.Create(t.Context(), protected("api").Bounds(1, 100-others).Obj()))
 	})
-	c.noPermissionWasMissing()
+	c.assertNoForbiddenRequests()
 }

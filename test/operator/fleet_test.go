@@ -24,10 +24,10 @@ import (
 func TestAnIdleFleetMakesNoWritesAndAnEndpointThatHangsDelaysNobodyElse(t *testing.T) {
 	const idle, hanging = 40, 60
 	t.Parallel()
-	c := newCluster(t, running)
+	c := newCluster(t, sharedEnv)
 	c.load(400)
-	// Were a worker to wait for an answer, the 60 would keep all 16 workers busy for 60 x 2 s / 16
-	// in every 5 s.
+	// If workers blocked on queries, the 60 hanging AutoScalers would occupy all 16 workers for 60 x 2 s
+	// / 16 per 5 s poll.
 	profile := builders.MakeMetricProfile(c.namespace + "-hangs").Endpoint("other").Obj()
 	c.Metrics.On(profile.Name).Hang()
 	c.create(profile)
@@ -56,9 +56,9 @@ func TestAnIdleFleetMakesNoWritesAndAnEndpointThatHangsDelaysNobodyElse(t *testi
 	}
 	eventually(c, idle, count(v1alpha1.ConditionReady, v1alpha1.ReasonManaging), "ready")
 	hangs := count(v1alpha1.ConditionMetricsAvailable, "Timeout")
-	eventually(c, true, func() bool { return hangs() >= 16 }, "as many as there are workers")
+	eventually(c, true, func() bool { return hangs() >= 16 }, "at least one timeout per worker")
 
-	// polls waits until the idle ones have been evaluated so often.
+	// polls waits for n more polls of the idle AutoScalers and returns the operator's requests.
 	polls := func(n int) (requests []env.Request) {
 		queries := func() int {
 			return len(slices.DeleteFunc(c.Metrics.Requests(), func(r fixture.Request) bool { return !strings.Contains(r.Query, c.namespace+"-total") }))
@@ -86,6 +86,6 @@ func TestAnIdleFleetMakesNoWritesAndAnEndpointThatHangsDelaysNobodyElse(t *testi
 		return n
 	}
 	eventually(c, idle, scaled, "a new load")
-	assert.Less(t, time.Since(began), 8*time.Second, "a poll of 5 s, and the writes")
-	c.noPermissionWasMissing()
+	assert.Less(t, time.Since(began), 8*time.Second, "one 5 s poll plus the writes")
+	c.assertNoForbiddenRequests()
 }

@@ -27,8 +27,7 @@ import (
 	"example.com/platform/autoscale-operator/test/fixture"
 )
 
-// leaseProxy passes an operator's requests on to the API server. While it is cut, requests for
-// a Lease get no answer.
+// leaseProxy proxies an operator's API requests. While cut is set, Lease requests hang.
 func leaseProxy(t *testing.T, e *env.Env, cut *atomic.Bool) (kubeconfig string) {
 	t.Helper()
 	upstream, err := url.Parse(e.Operator.Host)
@@ -63,7 +62,7 @@ func leaseProxy(t *testing.T, e *env.Env, cut *atomic.Bool) (kubeconfig string) 
 	return kubeconfig
 }
 
-// See invariant I3 of docs/ownership.md: writes that are under way have the time between.
+// The gap lets in-flight writes finish. See invariant I3 in docs/ownership.md.
 func TestALeaderThatCannotRenewItsLeaseEndsFiveSecondsBeforeTheNextOneStarts(t *testing.T) {
 	t.Parallel()
 	e := env.New(t, env.Own(), env.Webhooks())
@@ -79,7 +78,7 @@ func TestALeaderThatCannotRenewItsLeaseEndsFiveSecondsBeforeTheNextOneStarts(t *
 	var cut atomic.Bool
 	options.Kubeconfig = leaseProxy(t, e, &cut)
 	first := e.StartOperator(t, options)
-	require.Eventually(t, func() bool { return leader() != "" }, within, often)
+	require.Eventually(t, func() bool { return leader() != "" }, waitTimeout, waitInterval)
 	holder := leader()
 	options.Kubeconfig, options.Args = "", []string{"--webhook-port=0"}
 	options.NoWait = true
@@ -89,7 +88,7 @@ func TestALeaderThatCannotRenewItsLeaseEndsFiveSecondsBeforeTheNextOneStarts(t *
 	renewed := lease().Spec.RenewTime.Time
 	<-first.Done()
 	ended := time.Now()
-	require.Eventually(t, func() bool { return leader() != holder }, 2*within, often)
+	require.Eventually(t, func() bool { return leader() != holder }, 2*waitTimeout, waitInterval)
 	started := lease().Spec.AcquireTime.Time
 
 	t.Logf("after the last renewal the leader ended in %.1f s, and the next one started in %.1f s", ended.Sub(renewed).Seconds(), started.Sub(renewed).Seconds())

@@ -1,6 +1,6 @@
 //go:build integration
 
-// Package operator tests the operator's program in front of a real API server, in real time.
+// Package operator tests the operator binary against a real API server, in real time.
 package operator
 
 import (
@@ -25,21 +25,19 @@ import (
 )
 
 const (
-	// within bounds the wait for what the operator does by itself.
-	within = 30 * time.Second
-	often  = 50 * time.Millisecond
+	waitTimeout  = 30 * time.Second
+	waitInterval = 50 * time.Millisecond
 )
 
-// running has an operator with its default configuration. Tests that need no other share it and
-// run in parallel.
-var running *env.Env
+// sharedEnv runs an operator with the default configuration for parallel tests.
+var sharedEnv *env.Env
 
 func TestMain(m *testing.M) {
 	log.SetLogger(zap.New(zap.WriteTo(os.Stderr)))
-	env.Main(m, func(e *env.Env) error { running = e; return nil }, env.Operator(), env.Guard(), env.Controllers())
+	env.Main(m, func(e *env.Env) error { sharedEnv = e; return nil }, env.Operator(), env.Guard(), env.Controllers())
 }
 
-// cluster is a test's own namespace, and a user whom the guard lets pass.
+// cluster holds a per-test namespace and a user that bypasses the guard.
 type cluster struct {
 	*testing.T
 	*env.Env
@@ -57,8 +55,8 @@ func newCluster(t *testing.T, e *env.Env) *cluster {
 	return c
 }
 
-// operate starts an operator of the test's own. Its configuration begins with the endpoint "main".
-func operate(t *testing.T, config string, args ...string) (*cluster, *env.Replica) {
+// startOperator starts a dedicated operator. It appends config after the endpoint "main".
+func startOperator(t *testing.T, config string, args ...string) (*cluster, *env.Replica) {
 	t.Helper()
 	c := newCluster(t, env.New(t, env.Webhooks()))
 	c.Metrics = fixture.NewMetricServer(t)
@@ -86,7 +84,7 @@ func (c *cluster) profile() string {
 
 func (c *cluster) load(value float64) { c.Metrics.On(c.namespace + "-total").Value(value) }
 
-// autoscaler starts an AutoScaler for the Deployment of its name.
+// autoscaler returns a builder that targets the Deployment of the same name.
 func (c *cluster) autoscaler(name string) *builders.AutoScaler {
 	c.Helper()
 	return builders.MakeAutoScaler(c.namespace, name).Target(name).Poll(5).Metric("load", c.profile(), "100")
@@ -119,10 +117,9 @@ func (c *cluster) reason(name, condition string) string {
 	return ""
 }
 
-// eventually waits until a function returns a value.
 func eventually[T comparable](c *cluster, want T, get func() T, why string) {
 	c.Helper()
-	require.EventuallyWithT(c, func(ct *assert.CollectT) { assert.Equal(ct, want, get()) }, within, often, why)
+	require.EventuallyWithT(c, func(ct *assert.CollectT) { assert.Equal(ct, want, get()) }, waitTimeout, waitInterval, why)
 }
 
 func (c *cluster) awaitReplicas(name string, want int32, why string) {
@@ -135,8 +132,8 @@ func (c *cluster) awaitReason(name, condition, want, why string) {
 	eventually(c, want, func() string { return c.reason(name, condition) }, why)
 }
 
-// held is the holder of a Deployment by the namespace's ScaleGuards.
-func (c *cluster) held(deployment string) string {
+// holderOf returns the Deployment's holder according to the namespace's ScaleGuards.
+func (c *cluster) holderOf(deployment string) string {
 	var list v1alpha1.ScaleGuardList
 	if c.user.List(c.Context(), &list, client.InNamespace(c.namespace)) == nil {
 		for i := range list.Items {
@@ -148,8 +145,8 @@ func (c *cluster) held(deployment string) string {
 	return ""
 }
 
-// noPermissionWasMissing checks the operator's requests for the test's namespace and for all.
-func (c *cluster) noPermissionWasMissing() {
+// assertNoForbiddenRequests checks the operator's requests in this namespace and at cluster scope.
+func (c *cluster) assertNoForbiddenRequests() {
 	c.Helper()
 	requests, err := c.Requests(c.Context(), env.OperatorUser)
 	require.NoError(c, err)

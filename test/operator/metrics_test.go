@@ -23,7 +23,7 @@ import (
 
 func TestMetricsAreForThoseWhoMayGetThem(t *testing.T) {
 	address := env.FreeAddress(t)
-	c, _ := operate(t, "", "--metrics-bind-address="+address, "--metrics-secure=true")
+	c, _ := startOperator(t, "", "--metrics-bind-address="+address, "--metrics-secure=true")
 	serving, err := tls.LoadX509KeyPair(c.WebhookCertDir+"/tls.crt", c.WebhookCertDir+"/tls.key")
 	require.NoError(t, err)
 	ca, err := x509.ParseCertificate(serving.Certificate[1])
@@ -65,7 +65,7 @@ func TestMetricsAreForThoseWhoMayGetThem(t *testing.T) {
 			ObjectMeta: reader, RoleRef: rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: reader.Name},
 			Subjects: []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: c.namespace, Name: "prometheus"}},
 		})
-	// The operator remembers a refusal for half a minute, so it is not asked before this.
+	// The operator caches a denial for 30 s, so wait for the role before scraping.
 	eventually(c, true, func() bool {
 		review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{
 			User:                  "system:serviceaccount:" + c.namespace + ":prometheus",

@@ -21,8 +21,8 @@ import (
 	"example.com/platform/autoscale-operator/test/fixture"
 )
 
-// Each of two operators has rights in its own namespaces only. They use the same profile. One of
-// their namespaces was deleted, with the roles in it, and created again.
+// Two operators share a profile, and each has permissions only in its own namespaces. One namespace
+// has lost its RoleBindings, as if it had been recreated.
 func TestOperatorsOfDifferentNamespacesDoNotDisturbEachOther(t *testing.T) {
 	e := env.New(t, env.Own())
 	e.Metrics = fixture.NewMetricServer(t)
@@ -36,7 +36,7 @@ func TestOperatorsOfDifferentNamespacesDoNotDisturbEachOther(t *testing.T) {
 	}
 	var accounts []string
 	replicas := map[string]*env.Replica{}
-	var rights rbacv1.RoleBindingList // in the namespace depot
+	var roleBindings rbacv1.RoleBindingList // in the namespace depot
 	for release, watched := range map[string]string{"one": "bank,depot", "two": "shop"} {
 		port, err := e.Cluster().ReservePort()
 		require.NoError(t, err)
@@ -46,8 +46,8 @@ func TestOperatorsOfDifferentNamespacesDoNotDisturbEachOther(t *testing.T) {
 		require.NoError(t, err)
 		accounts = append(accounts, "system:serviceaccount:"+release+":"+release+"-autoscale-operator")
 		if release == "one" {
-			require.NoError(t, e.Client.List(t.Context(), &rights, client.InNamespace("depot")))
-			require.NotEmpty(t, rights.Items)
+			require.NoError(t, e.Client.List(t.Context(), &roleBindings, client.InNamespace("depot")))
+			require.NotEmpty(t, roleBindings.Items)
 			require.NoError(t, e.Client.DeleteAllOf(t.Context(), &rbacv1.RoleBinding{}, client.InNamespace("depot")))
 		}
 		replicas[release] = e.StartOperator(t, env.OperatorOptions{Installation: i, Config: "endpoints: [{name: main, url: '" + e.Metrics.URL() + "'}]"})
@@ -79,10 +79,10 @@ func TestOperatorsOfDifferentNamespacesDoNotDisturbEachOther(t *testing.T) {
 		}
 	}
 
-	for i := range rights.Items {
-		rights.Items[i].ResourceVersion = ""
-		in("depot").create(&rights.Items[i])
+	for i := range roleBindings.Items {
+		roleBindings.Items[i].ResourceVersion = ""
+		in("depot").create(&roleBindings.Items[i])
 	}
-	require.Eventually(t, func() bool { return manage("depot") == nil }, 90*time.Second, often, "with the rights it is managed")
-	in("depot").awaitReplicas("web", 4, "with the rights it is managed")
+	require.Eventually(t, func() bool { return manage("depot") == nil }, 90*time.Second, waitInterval, "admitted once the RoleBindings are restored")
+	in("depot").awaitReplicas("web", 4, "scaled once the RoleBindings are restored")
 }

@@ -29,10 +29,10 @@ import (
 )
 
 const (
-	// service and qps are the Deployment and the MetricProfile of the pages.
+	// service and qps name the Deployment and the MetricProfile in the docs.
 	service = "order-service"
 	qps     = "order-service-total-qps"
-	// demanded is the count that the metric asks for all the time.
+	// demanded is the replica count that the constant load requires.
 	demanded = 4
 )
 
@@ -74,12 +74,11 @@ func (r *reader) run(commands string) {
 	require.NoError(r, err)
 }
 
-// scaledObject is KEDA's object for the service.
 func scaledObject() *unstructured.Unstructured {
 	return &unstructured.Unstructured{Object: map[string]any{"apiVersion": "keda.sh/v1alpha1", "kind": "ScaledObject"}}
 }
 
-// clear removes what the page before has left.
+// clear removes the objects left by the previous page.
 func (r *reader) clear() {
 	r.Helper()
 	in := client.InNamespace(r.namespace)
@@ -104,7 +103,7 @@ func (r *reader) manage(name string) {
 
 func (r *reader) awaitHeld(name string) {
 	r.Helper()
-	eventually(r.cluster, name+" True Managing", func() string { return r.held(name) + " " + r.reason(name, v1alpha1.ConditionReady) }, "held")
+	eventually(r.cluster, name+" True Managing", func() string { return r.holderOf(name) + " " + r.reason(name, v1alpha1.ConditionReady) }, "held")
 }
 
 // scaleWrites counts the writes of a replica count by the operator.
@@ -146,7 +145,7 @@ func TestAReaderWhoFollowsAPageGetsWhatItSays(t *testing.T) {
 	e.Metrics = fixture.NewMetricServer(t)
 	e.Metrics.Value(demanded * 100)
 	e.Metrics.On("drill_no_such_metric").Empty()
-	// Of the chart's MetricProfile cpu: percent of a pod's request, and the share of measured pods.
+	// For the chart's cpu profile: usage in percent of a pod's request, and the share of measured pods.
 	e.Metrics.On("kube_pod_container_resource_requests").Value(demanded * 60)
 	e.Metrics.On("kube_pod_status_phase").Value(1)
 	e.StartOperator(t, env.OperatorOptions{Config: fmt.Sprintf(pagesConfig, e.Metrics.URL())})
@@ -161,7 +160,7 @@ func TestAReaderWhoFollowsAPageGetsWhatItSays(t *testing.T) {
 			assert.NoError(r, r.get(back, service))
 			assert.Error(r, r.get(&v1alpha1.AutoScaler{}, service))
 			assert.Equal(r, int32(demanded), r.replicas(service))
-			assert.Equal(r, before, r.scaleWrites(), "no step of it writes a count")
+			assert.Equal(r, before, r.scaleWrites(), "the handover must not scale")
 		}
 	}
 	held := func(r *reader) {
@@ -188,7 +187,7 @@ func TestAReaderWhoFollowsAPageGetsWhatItSays(t *testing.T) {
 		{"rollout", held},
 		{"ci-dry-run", (*reader).dryRun},
 		{"runbooks", (*reader).runbooks},
-		{"disaster-recovery", (*reader).disaster}, // the last one: it deletes the CRDs
+		{"disaster-recovery", (*reader).disaster}, // must be last because it deletes the CRDs
 	} {
 		t.Run(p.name, func(t *testing.T) {
 			c := *shared
@@ -201,7 +200,7 @@ func TestAReaderWhoFollowsAPageGetsWhatItSays(t *testing.T) {
 	}
 }
 
-// breakGlass grants what docs/rbac.md grants to the people on call.
+// breakGlass applies the on-call permissions from docs/rbac.md.
 func (r *reader) breakGlass() {
 	r.Helper()
 	for _, b := range r.blocks("rbac") {
@@ -213,7 +212,7 @@ func (r *reader) breakGlass() {
 	r.Error("rbac.md has no break-glass.yaml")
 }
 
-// gitops follows the page, and applies its objects of Argo CD and Flux to their own schemas.
+// gitops follows the page and validates its Argo CD and Flux objects against their CRDs.
 func (r *reader) gitops() {
 	r.follow("install")
 	r.follow("gitops")
@@ -250,15 +249,15 @@ func (r *reader) dryRun() {
 }
 
 var (
-	// labels replaces what stands for the labels of an alert.
+	// labels fills in the placeholders for alert labels.
 	labels = strings.NewReplacer("NAMESPACE", "production", "TARGET", service, "NAME", service, "PROFILE", qps)
-	// filter is what follows a command, and finds nothing where nothing is wrong.
+	// filter matches the pipeline after a command, which would find nothing in a healthy cluster.
 	filter    = regexp.MustCompile(`(\s*\\\n)?\s+\|.*`)
 	continued = regexp.MustCompile(`\s*\\\n\s*`)
 )
 
-// runbooks runs each command of the runbooks in a cluster where everything is in order: none is
-// misspelled, and none needs what is not there.
+// runbooks runs every runbook command in a healthy cluster to catch typos and references to missing
+// objects.
 func (r *reader) runbooks() {
 	r.manage(service)
 	certManager, err := binaries.SourceDir(r.Context(), binaries.CertManager)
@@ -305,10 +304,10 @@ func (r *reader) disaster() {
 	before := r.scaleWrites()
 	r.run("kubectl delete -f config/crd")
 	assert.Equal(r, int32(demanded), r.replicas(service))
-	eventually(r.cluster, true, func() bool { // discovery names them for a moment more
+	eventually(r.cluster, true, func() bool { // discovery lags behind the deletion
 		return strings.Contains(r.plugin(user, "audit").err, "the operator's CRDs are not installed there (see docs/install.md)")
-	}, "the plugin says what is missing")
-	r.run("for n in 5 4; do kubectl -n production scale deployment order-service --replicas=$n; done") // the guard has nothing to search
+	}, "the plugin reports the missing CRDs")
+	r.run("for n in 5 4; do kubectl -n production scale deployment order-service --replicas=$n; done") // no ScaleGuard is left to block this
 	for _, b := range r.blocks("disaster-recovery") {
 		if strings.HasPrefix(b.Text, "kubectl apply --server-side") {
 			r.run(b.Text)

@@ -23,7 +23,6 @@ import (
 	"example.com/platform/autoscale-operator/test/env"
 )
 
-// output is that of a command, with its exit code.
 type output struct {
 	out, err string
 	code     int
@@ -44,13 +43,13 @@ func (c *cluster) plugin(user string, args ...string) output {
 	return output{out.String(), errs.String(), command.ProcessState.ExitCode()}
 }
 
-// userWith creates a user with these rights, each "verbs resource.group", and returns its name.
-func (c *cluster) userWith(name string, rights ...string) string {
+// userWith creates a user with permissions of the form "verbs resource.group" and returns its name.
+func (c *cluster) userWith(name string, permissions ...string) string {
 	c.Helper()
 	name += "-" + c.namespace
 	role := &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: name}}
-	for _, right := range rights {
-		verbs, resource, _ := strings.Cut(right, " ")
+	for _, permission := range permissions {
+		verbs, resource, _ := strings.Cut(permission, " ")
 		resource, group, _ := strings.Cut(resource, ".")
 		role.Rules = append(role.Rules, rbacv1.PolicyRule{APIGroups: []string{group}, Resources: []string{resource}, Verbs: strings.Split(verbs, ",")})
 	}
@@ -63,7 +62,7 @@ func (c *cluster) userWith(name string, rights ...string) string {
 
 func TestThePluginShowsWhoOwnsAndWhy(t *testing.T) {
 	t.Parallel()
-	c := newCluster(t, running)
+	c := newCluster(t, sharedEnv)
 	c.load(900)
 	reader := c.userWith("reader", "get,list,watch *.*")
 	c.create(builders.HPA(c.namespace, "scaled", "scaled"), builders.HPA(c.namespace, "one", "fought-over"), builders.HPA(c.namespace, "two", "fought-over"),
@@ -74,23 +73,23 @@ func TestThePluginShowsWhoOwnsAndWhy(t *testing.T) {
 	c.awaitReason("web", v1alpha1.ConditionReady, "True Managing", "held")
 
 	t.Run("audit", func(t *testing.T) {
-		answer := c.plugin(reader, "audit")
-		assert.Zero(t, answer.code)
+		result := c.plugin(reader, "audit")
+		assert.Zero(t, result.code)
 		var order []string
-		for line := range strings.Lines(answer.out) {
+		for line := range strings.Lines(result.out) {
 			if cells := strings.Fields(line); cells[0] == c.namespace {
 				order = append(order, cells[1]+" "+cells[3])
 			}
 		}
 		assert.Equal(t, []string{"fought-over contested", "alone unowned", "scaled managed", "web held"}, order)
-		assert.Contains(t, answer.out, "HorizontalPodAutoscaler/one and HorizontalPodAutoscaler/two target it")
-		assert.Contains(t, answer.err, "4 Deployments: 1 contested, 1 unowned, 1 managed, 1 held")
+		assert.Contains(t, result.out, "HorizontalPodAutoscaler/one and HorizontalPodAutoscaler/two target it")
+		assert.Contains(t, result.err, "4 Deployments: 1 contested, 1 unowned, 1 managed, 1 held")
 		assert.Equal(t, 1, c.plugin(reader, "audit", "-A", "--fail-on", "contested").code)
 		assert.Zero(t, c.plugin(reader, "audit", "--fail-on", "pending").code)
 		assert.Zero(t, c.plugin(reader, "audit", "-l", "no=such", "--fail-on", "contested").code)
-		answer = c.plugin(reader, "audit", "-n", "nothere", "--fail-on", "contested")
-		assert.Equal(t, 2, answer.code)
-		assert.Contains(t, answer.err, "error: there is no namespace nothere")
+		result = c.plugin(reader, "audit", "-n", "nothere", "--fail-on", "contested")
+		assert.Equal(t, 2, result.code)
+		assert.Contains(t, result.err, "error: there is no namespace nothere")
 
 		var found struct {
 			Deployments []struct {
@@ -106,36 +105,36 @@ func TestThePluginShowsWhoOwnsAndWhy(t *testing.T) {
 		held := found.Deployments[3]
 		require.NotNil(t, held.Binding)
 		assert.Equal(t, "web Held", held.Binding.AutoScaler+" "+held.Binding.Phase)
-		assert.NotNil(t, held.LastForeignWrite, "who created the Deployment set its count")
+		assert.NotNil(t, held.LastForeignWrite, "creating the Deployment set its count")
 	})
 	t.Run("with few rights", func(t *testing.T) {
-		answer := c.plugin(c.userWith("lister", "list deployments.apps"), "audit")
-		assert.Equal(t, 2, answer.code)
-		assert.Contains(t, answer.out, "fought-over", "what can be read is shown")
-		assert.Contains(t, answer.err, "the audit is incomplete")
+		result := c.plugin(c.userWith("lister", "list deployments.apps"), "audit")
+		assert.Equal(t, 2, result.code)
+		assert.Contains(t, result.out, "fought-over", "readable objects are still listed")
+		assert.Contains(t, result.err, "the audit is incomplete")
 		for _, kind := range []string{"4 Deployments: 4 unknown", "ScaleBindings", "AutoScalers", "horizontalpodautoscalers"} {
-			assert.Contains(t, answer.err, kind)
+			assert.Contains(t, result.err, kind)
 		}
-		answer = c.plugin(c.userWith("blind", "list deployments.apps", "list horizontalpodautoscalers.autoscaling", "list autoscalers.autoscale.example.com"), "audit")
-		assert.Equal(t, 2, answer.code)
-		assert.Contains(t, answer.out, "whether AutoScaler web holds it cannot be read")
+		result = c.plugin(c.userWith("blind", "list deployments.apps", "list horizontalpodautoscalers.autoscaling", "list autoscalers.autoscale.example.com"), "audit")
+		assert.Equal(t, 2, result.code)
+		assert.Contains(t, result.out, "whether AutoScaler web holds it cannot be read")
 
-		answer = c.plugin(c.userWith("narrow", "get autoscalers.autoscale.example.com"), "explain", "web")
-		assert.Zero(t, answer.code)
-		assert.Regexp(t, `Count +cannot be read: deployments\.apps "web" is forbidden`, answer.out)
-		assert.Regexp(t, `Owner +cannot be read: scalebindings\..* is forbidden`, answer.out)
-		assert.Regexp(t, `Next +unknown: you may not read MetricProfile`, answer.out)
-		assert.Contains(t, answer.out, "The last decision")
+		result = c.plugin(c.userWith("narrow", "get autoscalers.autoscale.example.com"), "explain", "web")
+		assert.Zero(t, result.code)
+		assert.Regexp(t, `Count +cannot be read: deployments\.apps "web" is forbidden`, result.out)
+		assert.Regexp(t, `Owner +cannot be read: scalebindings\..* is forbidden`, result.out)
+		assert.Regexp(t, `Next +unknown: you may not read MetricProfile`, result.out)
+		assert.Contains(t, result.out, "The last decision")
 	})
 	t.Run("explain", func(t *testing.T) {
-		answer := c.plugin(reader, "explain", "web")
-		assert.Contains(t, answer.out, "9 wanted")
-		assert.Contains(t, answer.out, "this AutoScaler, Held (epoch 1)")
-		assert.Regexp(t, `load +Valid +9 +9 +9 +9 +9`, answer.out)
-		assert.Contains(t, answer.out, "nothing, unless the load changes")
-		answer = c.plugin(reader, "explain")
-		assert.Equal(t, 2, answer.code)
-		assert.Contains(t, answer.err, "NAME is missing: specify an AutoScaler, as in kubectl autoscaler explain web; in namespace "+c.namespace+" there is web")
+		result := c.plugin(reader, "explain", "web")
+		assert.Contains(t, result.out, "9 wanted")
+		assert.Contains(t, result.out, "this AutoScaler, Held (epoch 1)")
+		assert.Regexp(t, `load +Valid +9 +9 +9 +9 +9`, result.out)
+		assert.Contains(t, result.out, "nothing, unless the load changes")
+		result = c.plugin(reader, "explain")
+		assert.Equal(t, 2, result.code)
+		assert.Contains(t, result.err, "NAME is missing: specify an AutoScaler, as in kubectl autoscaler explain web; in namespace "+c.namespace+" there is web")
 	})
 	t.Run("a claim that waits", func(t *testing.T) {
 		c.create(builders.Deployment(c.namespace, "pay", 2), builders.HPA(c.namespace, "pay", "pay"), c.autoscaler("pay").ClaimPolicy(v1alpha1.ClaimWait).Obj())
@@ -147,9 +146,9 @@ func TestThePluginShowsWhoOwnsAndWhy(t *testing.T) {
 		assert.Contains(t, c.plugin(reader, "__complete", "audit", "--fail-on", "contested,").out, "contested,unowned\n")
 		assert.Contains(t, c.plugin(reader, "__complete", "explain", "").out, "web\n")
 		assert.Contains(t, c.plugin(reader, "__complete", "handover", "hpa/").out, "hpa/scaled\n")
-		answer := c.plugin(reader, "__complete", "explain", "--server=https://127.0.0.1:1", "")
-		assert.Equal(t, ":4\n", answer.out, "a cluster that cannot be reached")
-		assert.NotContains(t, answer.err, "rror")
+		result := c.plugin(reader, "__complete", "explain", "--server=https://127.0.0.1:1", "")
+		assert.Equal(t, ":4\n", result.out, "a cluster that cannot be reached")
+		assert.NotContains(t, result.err, "rror")
 	})
 	writes, err := c.Writes(t.Context(), reader)
 	require.NoError(t, err)
@@ -194,7 +193,7 @@ spec:
 
 func TestValidateAsksTheServerAndStoresNothing(t *testing.T) {
 	t.Parallel()
-	c := newCluster(t, running)
+	c := newCluster(t, sharedEnv)
 	applied := c.autoscaler("applied").Target("web").DryRun().Obj()
 	applied.Annotations = map[string]string{corev1.LastAppliedConfigAnnotation: `{"apiVersion":"autoscale.example.com/v1alpha1","kind":"AutoScaler","metadata":{"name":"applied"},"spec":{"dryRun":true}}`}
 	c.create(builders.Deployment(c.namespace, "web", 2), builders.Deployment(c.namespace, "free", 2),
@@ -234,13 +233,13 @@ func TestValidateAsksTheServerAndStoresNothing(t *testing.T) {
 			if tc.server {
 				args = append(args, "--server")
 			}
-			answer := c.plugin(users[tc.user], args...)
-			assert.Equal(t, tc.code, answer.code)
+			result := c.plugin(users[tc.user], args...)
+			assert.Equal(t, tc.code, result.code)
 			for _, want := range tc.out {
-				assert.Equal(t, 1, strings.Count(answer.out, want), want)
+				assert.Equal(t, 1, strings.Count(result.out, want), want)
 			}
 			for _, want := range tc.err {
-				assert.Contains(t, answer.err, want)
+				assert.Contains(t, result.err, want)
 			}
 		})
 	}

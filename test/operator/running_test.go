@@ -24,7 +24,7 @@ import (
 // The poll interval is an hour: only a change of an object can wake the AutoScaler.
 func TestEachKindOfObjectWakesItsAutoScaler(t *testing.T) {
 	t.Parallel()
-	c := newCluster(t, running)
+	c := newCluster(t, sharedEnv)
 	c.load(400)
 	a := c.autoscaler("web").Poll(3600).Obj()
 	c.create(a)
@@ -53,19 +53,19 @@ func TestEachKindOfObjectWakesItsAutoScaler(t *testing.T) {
 		_ = c.get(&b, "web")
 		return b.Spec.OwnerUID
 	}, "the deletion of a ScaleBinding")
-	eventually(c, "web", func() string { return c.held("web") }, "a ScaleBinding wakes the guard's index")
+	eventually(c, "web", func() string { return c.holderOf("web") }, "a ScaleBinding wakes the guard's index")
 	require.NoError(t, c.user.DeleteAllOf(t.Context(), &v1alpha1.ScaleGuard{}, client.InNamespace(c.namespace)))
-	eventually(c, "web", func() string { return c.held("web") }, "and so does the deletion of a ScaleGuard")
+	eventually(c, "web", func() string { return c.holderOf("web") }, "a deleted ScaleGuard is recreated")
 
 	scale := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"replicas":3}}`))
 	require.NoError(t, c.user.Patch(t.Context(), builders.Deployment(c.namespace, "web", 0), scale))
 	c.awaitReason("web", v1alpha1.ConditionAbleToScale, "False Contended", "another count")
-	c.noPermissionWasMissing()
+	c.assertNoForbiddenRequests()
 }
 
 func TestTheEndOfADeploymentWakesTheRetentionOfItsBinding(t *testing.T) {
 	t.Parallel()
-	c := newCluster(t, running)
+	c := newCluster(t, sharedEnv)
 	d := builders.Deployment(c.namespace, "web", 0)
 	b := &v1alpha1.ScaleBinding{
 		ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: "web"},
@@ -79,15 +79,15 @@ func TestTheEndOfADeploymentWakesTheRetentionOfItsBinding(t *testing.T) {
 			{Epoch: 1, Phase: v1alpha1.PhaseFree, Reason: "released", Time: released},
 		}}
 		require.NoError(ct, c.user.Status().Update(t.Context(), b))
-	}, within, often)
+	}, waitTimeout, waitInterval)
 	require.NoError(t, c.user.Delete(t.Context(), d))
 	eventually(c, true, func() bool { return c.get(b, "web") != nil }, "the binding is deleted")
 }
 
-// FC-29: the caches of the operator are late when kubectl apply creates both.
+// FC-29: the operator's caches lag when kubectl apply creates both objects.
 func TestFC29_ADeploymentAndItsAutoScalerInOneApply(t *testing.T) {
 	t.Parallel()
-	c := newCluster(t, running)
+	c := newCluster(t, sharedEnv)
 	for i := range 40 {
 		name := fmt.Sprintf("web-%d", i)
 		deployment, autoscaler := builders.Deployment(c.namespace, name, 2), c.autoscaler(name).Poll(3600).Obj()
@@ -107,15 +107,15 @@ func TestFC29_ADeploymentAndItsAutoScalerInOneApply(t *testing.T) {
 
 func TestAHeldDeploymentCanBeRolledBackAndItsNamespaceDeleted(t *testing.T) {
 	t.Parallel()
-	c := newCluster(t, running)
+	c := newCluster(t, sharedEnv)
 	c.load(200)
 	c.create(builders.Deployment(c.namespace, "web", 2), c.autoscaler("web").Obj())
-	eventually(c, "web", func() string { return c.held("web") }, "held")
+	eventually(c, "web", func() string { return c.holderOf("web") }, "held")
 	kubectl := func(args ...string) {
 		t.Helper()
 		output, err := c.Kubectl(t, append([]string{"--namespace=" + c.namespace}, args...)...).CombinedOutput()
 		require.NoError(t, err, string(output))
-		assert.NotContains(t, string(output), "autoscale", "no warning of the guard")
+		assert.NotContains(t, string(output), "autoscale", "the guard must not warn")
 	}
 	kubectl("set", "image", "deployment/web", "main=example.com/web:2")
 	eventually(c, 2, func() int {

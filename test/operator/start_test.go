@@ -37,13 +37,13 @@ func start(t *testing.T, config string, args ...string) *env.Replica {
 	})
 }
 
-// awaitEnd waits until an operator has ended by itself, and returns the last line of its log.
-func awaitEnd(t *testing.T, o *env.Replica) string {
+// awaitExit waits for the operator to exit and returns its last log line.
+func awaitExit(t *testing.T, o *env.Replica) string {
 	t.Helper()
 	select {
 	case <-o.Done():
-	case <-time.After(within):
-		require.Fail(t, "the operator did not end")
+	case <-time.After(waitTimeout):
+		require.Fail(t, "the operator did not exit")
 	}
 	lines := strings.Split(strings.TrimSpace(o.Log()), "\n")
 	last := lines[len(lines)-1]
@@ -53,20 +53,19 @@ func awaitEnd(t *testing.T, o *env.Replica) string {
 	return last
 }
 
-// awaitReadiness waits until the answer of /readyz has these texts; without any, until the
-// operator is ready.
+// awaitReadiness waits until /readyz fails with these texts, or succeeds if none are given.
 func awaitReadiness(t *testing.T, o *env.Replica, texts ...string) {
 	t.Helper()
 	require.EventuallyWithT(t, func(c *assert.CollectT) {
-		answer, err := o.Ready(t.Context())
-		assert.Equal(c, len(texts) == 0, err == nil, answer)
+		result, err := o.Ready(t.Context())
+		assert.Equal(c, len(texts) == 0, err == nil, result)
 		for _, text := range texts {
-			assert.Contains(c, answer, text)
+			assert.Contains(c, result, text)
 		}
-	}, 90*time.Second, often)
+	}, 90*time.Second, waitInterval)
 }
 
-// change changes an object until the test ends.
+// change modifies an object and restores it when the test ends.
 func change[T client.Object](t *testing.T, obj T, name string, do func(T)) (undo func()) {
 	t.Helper()
 	c := env.New(t, env.Webhooks()).Client
@@ -90,20 +89,20 @@ func TestFC44_CRDsThatAreOlderThanTheOperatorKeepItFromStarting(t *testing.T) {
 	undo := change(t, &apiextensionsv1.CustomResourceDefinition{}, "autoscalers.autoscale.example.com", func(crd *apiextensionsv1.CustomResourceDefinition) {
 		delete(properties(crd, "status"), "shadow")
 	})
-	assert.Contains(t, awaitEnd(t, start(t, "")), "CRD autoscalers.autoscale.example.com is outdated: it has no status.shadow; update the CRDs first")
+	assert.Contains(t, awaitExit(t, start(t, "")), "CRD autoscalers.autoscale.example.com is outdated: it has no status.shadow; update the CRDs first")
 	undo()
 	change(t, &apiextensionsv1.CustomResourceDefinition{}, "metricprofiles.autoscale.example.com", func(crd *apiextensionsv1.CustomResourceDefinition) {
 		properties(crd, "spec")["later"] = apiextensionsv1.JSONSchemaProps{Type: "string"}
 	})
-	awaitReadiness(t, start(t, "")) // newer ones do not
+	awaitReadiness(t, start(t, "")) // newer CRDs are accepted
 }
 
 func TestWhatKeepsAnOperatorFromStarting(t *testing.T) {
-	assert.Contains(t, awaitEnd(t, start(t, "limits: {max_replica: 1}\n")), "max_replica")
+	assert.Contains(t, awaitExit(t, start(t, "limits: {max_replica: 1}\n")), "max_replica")
 
 	first := start(t, "")
 	awaitReadiness(t, first)
-	assert.Contains(t, awaitEnd(t, start(t, "")), "address already in use")
+	assert.Contains(t, awaitExit(t, start(t, "")), "address already in use")
 
 	other := &admissionv1.ValidatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{
 		Name: "another-install", Annotations: map[string]string{"autoscale.example.com/watch-namespaces": "*"},
@@ -111,7 +110,7 @@ func TestWhatKeepsAnOperatorFromStarting(t *testing.T) {
 	c := env.New(t, env.Webhooks()).Client
 	require.NoError(t, c.Create(t.Context(), other))
 	defer func() { assert.NoError(t, c.Delete(context.Background(), other)) }()
-	assert.Contains(t, awaitEnd(t, start(t, "", "--webhook-configurations=another-install", "--webhook-port=0")),
+	assert.Contains(t, awaitExit(t, start(t, "", "--webhook-configurations=another-install", "--webhook-port=0")),
 		"another autoscale-operator watches all namespaces")
 	assert.NoError(t, first.Alive(t.Context()))
 }
@@ -148,13 +147,13 @@ func TestFC46_ACertificateThatDoesNotExistYetIsNamedByReadyzAndAnEvent(t *testin
 		return slices.ContainsFunc(events.Items, func(e corev1.Event) bool {
 			return e.InvolvedObject.Name == "operator-1" && strings.HasPrefix(e.Message, message)
 		})
-	}, within, often)
+	}, waitTimeout, waitInterval)
 	secret.ResourceVersion = ""
 	require.NoError(t, c.Create(t.Context(), &secret))
-	require.Eventually(t, func() bool { _, err := o.Ready(t.Context()); return err == nil }, 5*time.Second, often)
+	require.Eventually(t, func() bool { _, err := o.Ready(t.Context()); return err == nil }, 5*time.Second, waitInterval)
 }
 
-// leader is the identity in the operator's lease.
+// leader returns the holder of the operator's Lease.
 func leader(c *cluster) string {
 	var lease coordinationv1.Lease
 	err := c.user.Get(c.Context(), client.ObjectKey{Namespace: install.Namespace, Name: controller.FieldManager}, &lease)
@@ -172,7 +171,7 @@ func signal(t *testing.T, o *env.Replica, s syscall.Signal) {
 }
 
 func TestAStandbyTakesOverFromALeaderThatEndsOrIsKilled(t *testing.T) {
-	c, first := operate(t, "", "--shutdown-delay=2s")
+	c, first := startOperator(t, "", "--shutdown-delay=2s")
 	c.load(400)
 	c.create(builders.Deployment(c.namespace, "web", 2), c.autoscaler("web").Obj())
 	c.awaitReplicas("web", 4, "the first operator leads")
@@ -182,7 +181,7 @@ func TestAStandbyTakesOverFromALeaderThatEndsOrIsKilled(t *testing.T) {
 
 	signal(t, first, syscall.SIGTERM)
 	awaitReadiness(t, first, "[-]process: this replica is shutting down", "[+]webhooks ok")
-	require.NoError(t, first.Alive(t.Context()), "it serves until the Service has forgotten it")
+	require.NoError(t, first.Alive(t.Context()), "it keeps serving until it is removed from the Service")
 	eventually(c, true, func() bool { now := leader(c); return now != "" && now != before }, "the lease is released")
 	c.load(700)
 	c.awaitReplicas("web", 7, "the standby leads")
@@ -191,10 +190,10 @@ func TestAStandbyTakesOverFromALeaderThatEndsOrIsKilled(t *testing.T) {
 	before = leader(c)
 	signal(t, standby, syscall.SIGKILL)
 	c.create(&v1alpha1.ScaleGuard{ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: "stray"}, Spec: v1alpha1.ScaleGuardSpec{Held: "/api=x/", Count: 1}})
-	eventually(c, true, func() bool { return leader(c) != before }, "the lease runs out")
+	eventually(c, true, func() bool { return leader(c) != before }, "the lease expires")
 	c.load(900)
 	c.awaitReplicas("web", 9, "the third leads")
-	eventually(c, "", func() string { return c.held("api") }, "and clears what no binding holds")
+	eventually(c, "", func() string { return c.holderOf("api") }, "the new leader removes entries without a binding")
 	_, err := third.Ready(t.Context())
 	assert.NoError(t, err)
 }
