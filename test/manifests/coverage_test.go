@@ -20,7 +20,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// expected gives every cause of the corpus as "field: message", and every warning.
+// expected returns every cause in the corpus as "field: message", and every warning.
 func expected(t *testing.T) []string {
 	t.Helper()
 	cases, err := Load()
@@ -58,8 +58,7 @@ func TestEveryRuleOfTheSchemaHasAnInvalidManifest(t *testing.T) {
 	}
 }
 
-// schemaRules collects what a schema demands below a path, each with a pattern of
-// what the API server says of it.
+// schemaRules maps each constraint below a path to a pattern for the API server's error message.
 func schemaRules(path string, s *apiextensionsv1.JSONSchemaProps, rules map[string]string) {
 	add := func(present bool, rule, message string) {
 		if present {
@@ -94,35 +93,34 @@ func schemaRules(path string, s *apiextensionsv1.JSONSchemaProps, rules map[stri
 	}
 }
 
-// unreachable are messages without a manifest, and why.
+// unreachable maps each message that no manifest can trigger to the reason.
 var unreachable = map[string]string{
 	"query: is %d bytes long, more than %d":                        "the schema has maxLength",
 	"query: no value for %s":                                       "a name is never empty",
 	"count by (%s) (count by (%s) (%s) unless on (pod) vector(0))": "a query for Prometheus",
 	"spec: a number is out of its range":                           bySchema,
-	// Unit tests have these.
-	"AutoScaler %q was created earlier and will scale Deployment %q":                                                       onlyAWhile,
-	"AutoScaler %q is being created for Deployment %q":                                                                     onlyAWhile,
+	// Unit tests cover these.
+	"AutoScaler %q was created earlier and will scale Deployment %q":                                                       transient,
+	"AutoScaler %q is being created for Deployment %q":                                                                     transient,
 	"the replica count of Deployment %q %s; to take it over, %q needs the verb %q on scalebindings.%s %s in namespace %q":  noPermission,
 	"is or was held by AutoScaler %q":                                                                                      noPermission,
 	"is awaited by AutoScaler %q":                                                                                          noPermission,
 	"%s; delete %s first, which created it, or set dryRun to compare both":                                                 "the garbage collector removes an HPA without its owner",
 	"ScaleBinding %q is invalid: %s; delete it (kubectl -n %s delete scalebinding %s), and the operator creates a new one": "the guard and the schema refuse such a binding",
-	"the owner of the replica count changed after the decision":                                                            inTheLog,
-	"reviewing whether %q may take over Deployment %s: %w":                                                                 inTheLog,
-	"the Deployment cannot be read for warnings":                                                                           inTheLog,
+	"the owner of the replica count changed after the decision":                                                            logOnly,
+	"reviewing whether %q may take over Deployment %s: %w":                                                                 logOnly,
+	"the Deployment cannot be read for warnings":                                                                           logOnly,
 }
 
 const (
 	bySchema     = "the schema refuses these first"
-	onlyAWhile   = "only while nobody holds what several ask for"
+	transient    = "only occurs while several claims are pending"
 	noPermission = "claims.requirePermission is off here"
-	inTheLog     = "not for the requester"
+	logOnly      = "only logged"
 )
 
-// What the validation, the webhooks and the arbiter of claims say to a person is in
-// the corpus, but for what is unreachable. The platform's rules are not: each
-// platform has its own words.
+// The corpus must cover every reachable message from validation, the webhooks and the arbiter.
+// Platform rules are excluded because each platform writes its own messages.
 func TestEveryMessageOfAdmissionHasAManifest(t *testing.T) {
 	corpus := expected(t)
 	needed := map[string]bool{}
@@ -137,7 +135,7 @@ func TestEveryMessageOfAdmissionHasAManifest(t *testing.T) {
 				needed[m] = true
 				continue
 			}
-			assert.True(t, covered(corpus, pattern(m)), "%s: no manifest of test/manifests is answered with %q", file, m)
+			assert.True(t, covered(corpus, pattern(m)), "%s: no manifest in test/manifests expects %q", file, m)
 		}
 	}
 	for m := range unreachable {
@@ -145,8 +143,8 @@ func TestEveryMessageOfAdmissionHasAManifest(t *testing.T) {
 	}
 }
 
-// messagesOf gives the texts of several words that a Go file hands to a function, puts
-// into a value or names as a constant.
+// messagesOf returns the string literals of four or more words in a Go file's call arguments,
+// composite literals and declarations.
 func messagesOf(t *testing.T, path string) []string {
 	t.Helper()
 	file, err := parser.ParseFile(token.NewFileSet(), path, nil, 0)
@@ -182,7 +180,7 @@ func messagesOf(t *testing.T, path string) []string {
 
 var verb = regexp.MustCompile(`%(\[\d+\])?[a-z]`)
 
-// pattern of what a format makes.
+// pattern converts a format string to a regular expression.
 func pattern(format string) string {
 	var b strings.Builder
 	last := 0

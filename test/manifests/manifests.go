@@ -1,17 +1,15 @@
-// Package manifests is a corpus of objects that the operator must accept or refuse:
-// one case a file, named by what it shows, as a user would write it. The comment
-// that a file begins with says why, and what is expected:
+// Package manifests is a corpus of objects that the operator must accept or reject.
+// Each file is one case. Its leading comment explains the case and lists the expectations:
 //
-//	# given: deployment, profile         files of the folder given, created before
-//	# as: operator                       who sends it; an administrator otherwise
-//	# expect: spec.maxReplicas: message  a cause of the refusal, by field; one line each
-//	# refused: message                   the whole answer, where it names no causes
-//	# warn: message                      a warning that comes with an admission
+//	# given: deployment, profile         files in given/ to create first
+//	# as: operator                       the sender; defaults to an administrator
+//	# expect: spec.maxReplicas: message  a cause of the rejection; one line each
+//	# refused: message                   the full message of a rejection without causes
+//	# warn: message                      an admission warning
 //
-// In a message, … stands for any text. A file's last document is what the case is
-// about; those before it are created first. The corpus is for everything that claims
-// to know what is valid: the API server with the operator's webhooks, and the command
-// line.
+// In a message, … matches any text. The last document in a file is the object under test,
+// and earlier documents are created first. Both the API server with the operator's webhooks
+// and the CLI are tested against the corpus.
 package manifests
 
 import (
@@ -30,39 +28,38 @@ import (
 //go:embed valid invalid given
 var files embed.FS
 
-// Namespace is the one that the manifests are written for. Who wants to try each case
-// in a namespace of its own replaces this name in Raw and in the expectations.
+// Namespace is used by all manifests. To isolate a case, replace it in Raw and in the expectations.
 const Namespace = "production"
 
 // Case is one file.
 type Case struct {
 	// Name of the file without its extension, such as "invalid/min-replicas-of-zero".
 	Name string
-	// Valid says whether the object is to be accepted.
+	// Valid is true if the object must be accepted.
 	Valid bool
-	// Given are the objects that are there before, in order.
+	// Given lists the objects to create first, in order.
 	Given []Document
-	// Object is what the case is about.
+	// Object is the object under test.
 	Object Document
-	// AsOperator says that the operator sends the object, not an administrator.
+	// AsOperator sends the object as the operator instead of an administrator.
 	AsOperator bool
-	// Causes are all that a refusal must name, in any order.
+	// Causes lists every expected cause of the rejection, in any order.
 	Causes []Cause
-	// Refused is the whole answer where it has no causes.
+	// Refused is the full message of a rejection without causes.
 	Refused Text
-	// Warnings are all that must come with an admission.
+	// Warnings lists every expected admission warning.
 	Warnings []Text
 }
 
 // Document is one YAML document.
 type Document struct {
-	// Raw is the document as it is written.
+	// Raw is the original text.
 	Raw []byte
-	// Object is the document decoded; keys that stand twice are not told.
+	// Object is the decoded document. Duplicate keys are not reported.
 	Object *unstructured.Unstructured
 }
 
-// Cause is one reason of a refusal.
+// Cause is one reason for a rejection.
 type Cause struct {
 	// Field is the path of the field, as in spec.metrics[0].name.
 	Field string
@@ -70,10 +67,10 @@ type Cause struct {
 	Message Text
 }
 
-// Text is what a message must be; … stands for any text.
+// Text is an expected message in which … matches any text.
 type Text string
 
-// Matches says whether a message is as expected.
+// Matches reports whether the whole message matches.
 func (t Text) Matches(message string) bool {
 	parts := strings.Split(string(t), "…")
 	for i := range parts {
@@ -82,8 +79,8 @@ func (t Text) Matches(message string) bool {
 	return regexp.MustCompile("^(?s:" + strings.Join(parts, ".*") + ")$").MatchString(message)
 }
 
-// Load reads the corpus. The error tells every file that is not a proper case, such
-// as an invalid one that expects nothing.
+// Load reads the corpus. The error lists every malformed case, such as an invalid manifest without
+// expectations.
 func Load() ([]Case, error) {
 	var cases []Case
 	var errs []error
@@ -107,7 +104,7 @@ func Load() ([]Case, error) {
 func read(folder, name string) (*Case, error) {
 	base, isYAML := strings.CutSuffix(name, ".yaml")
 	if !isYAML {
-		return nil, errors.New("is no .yaml file")
+		return nil, errors.New("is not a .yaml file")
 	}
 	data, err := files.ReadFile(path.Join(folder, name))
 	if err != nil {
@@ -130,14 +127,14 @@ func parse(folder, base string, data []byte) (*Case, error) {
 	}
 	c.Given = append(c.Given, documents[:len(documents)-1]...)
 	c.Object = documents[len(documents)-1]
-	if err := c.complete(); err != nil {
+	if err := c.validate(); err != nil {
 		return nil, err
 	}
 	return c, nil
 }
 
-// complete refuses a case that could not fail.
-func (c *Case) complete() error {
+// validate rejects missing or contradictory expectations.
+func (c *Case) validate() error {
 	expected := len(c.Causes)
 	if c.Refused != "" {
 		expected++
@@ -150,13 +147,12 @@ func (c *Case) complete() error {
 	case !c.Valid && len(c.Warnings) > 0:
 		return errors.New("is invalid and expects a warning")
 	case c.Refused != "" && len(c.Causes) > 0:
-		return errors.New("expects causes, and an answer without causes")
+		return errors.New("expects both causes and a rejection without causes")
 	}
 	return nil
 }
 
-// directive is a line of a comment that is meant for the machine. What looks like
-// one and is none is a typing mistake, not prose.
+// directive matches a machine-readable comment line. Unknown directives are treated as typos.
 var directive = regexp.MustCompile(`^# ?([a-z-]+): ?(.*)$`)
 
 func (c *Case) readComment(data []byte) error {
@@ -169,24 +165,24 @@ func (c *Case) readComment(data []byte) error {
 		if found == nil {
 			continue
 		}
-		if err := c.direct(found[1], found[2]); err != nil {
+		if err := c.applyDirective(found[1], found[2]); err != nil {
 			return fmt.Errorf("%q: %w", line, err)
 		}
 	}
 	return nil
 }
 
-func (c *Case) direct(word, text string) error {
+func (c *Case) applyDirective(word, text string) error {
 	if text == "" {
 		return errors.New("says nothing")
 	}
 	switch word {
 	case "given":
-		return c.give(strings.Split(text, ", "))
+		return c.addGiven(strings.Split(text, ", "))
 	case "as":
 		c.AsOperator = true
 		if text != "operator" {
-			return errors.New("only the operator is known beside an administrator")
+			return errors.New("only the operator can be set as the sender")
 		}
 	case "expect":
 		field, message, found := strings.Cut(text, ": ")
@@ -204,8 +200,8 @@ func (c *Case) direct(word, text string) error {
 	return nil
 }
 
-// give adds files of the folder given.
-func (c *Case) give(names []string) error {
+// addGiven loads files from given/.
+func (c *Case) addGiven(names []string) error {
 	for _, name := range names {
 		data, err := files.ReadFile(path.Join("given", name+".yaml"))
 		if err != nil {
@@ -230,7 +226,7 @@ func split(data []byte) ([]Document, error) {
 			return nil, err
 		}
 		if len(bytes.TrimSpace(d.Raw)) == 0 || d.Object.Object == nil {
-			continue // nothing, or comments only
+			continue // empty or only comments
 		}
 		if d.Object.GetKind() == "" || d.Object.GetAPIVersion() == "" {
 			return nil, errors.New("a document has no apiVersion or kind")
