@@ -1,7 +1,7 @@
 //go:build integration
 
-// Package releases updates a service with the tools that people use, in front of a real API
-// server and the operator's own program.
+// Package releases deploys a service with common release tools against a real API server and the
+// operator binary.
 package releases
 
 import (
@@ -29,22 +29,21 @@ import (
 	"example.com/platform/autoscale-operator/test/fixture"
 )
 
-// demanded is the count that the metric asks for all the time.
+// demanded is the replica count that the constant load requires.
 const demanded = 4
 
-// handOver bounds what the operator does by itself after an upgrade.
-const handOver = 30 * time.Second
+const waitTimeout = 30 * time.Second
 
-// tool is the version of helm: helm4, or HELM. Helm 3 merges a patch, Helm 4 applies on the
-// server's side.
+// tool is the Helm version from $HELM, by default helm4. Helm 3 uses a three-way merge, and Helm 4
+// uses server-side apply.
 var tool = binaries.Tool(cmp.Or(os.Getenv("HELM"), string(binaries.Helm4)))
 
-// release is the chart "shop" in a namespace of its own.
+// release is an installation of the chart "shop" in its own namespace.
 type release struct {
 	*testing.T
 	*env.Env
 	namespace string
-	with      string // the name of a tool
+	toolName  string // a key of tools
 	preserves bool   // the API server keeps the count: Kubernetes 1.36 or newer
 }
 
@@ -54,18 +53,18 @@ func TestUpgrades(t *testing.T) {
 	metrics.Value(demanded * 100)
 	e.StartOperator(t, env.OperatorOptions{Config: fmt.Sprintf("endpoints:\n- name: main\n  url: %s\n", metrics.URL())})
 	require.NoError(t, e.Client.Create(t.Context(), builders.MakeMetricProfile("total").Obj()))
-	for name, story := range map[string]func(*release){
+	for name, scenario := range map[string]func(*release){
 		"FC-26 a rename is taken over by what waits":                    renameWithWait,
 		"FC-26 a rename fails where it may not wait, and loses nothing": renameWithReject,
 		"FC-27 an HPA is replaced by an AutoScaler that waits":          fromHPA,
 		"FC-27 a paused AutoScaler is replaced by an HPA":               toHPA,
 		"FC-27 an AutoScaler that is not paused is not replaced":        toHPAUnpaused,
 	} {
-		t.Run(name, func(t *testing.T) { story(&release{T: t, Env: e, namespace: e.Namespace(t)}) })
+		t.Run(name, func(t *testing.T) { scenario(&release{T: t, Env: e, namespace: e.Namespace(t)}) })
 	}
 }
 
-// The operator's own chart, or the packaged one that CHART names.
+// Set CHART to test a packaged chart instead of the one in the repository.
 func TestTheChartInstalls(t *testing.T) {
 	c, err := cluster.Start(t.Context(), cluster.Options{Dir: filepath.Join(t.TempDir(), "cluster"), Progress: os.Stderr})
 	require.NoError(t, err)
@@ -75,7 +74,7 @@ func TestTheChartInstalls(t *testing.T) {
 	require.NoError(t, err)
 }
 
-// helm runs the command with settings of its own.
+// helm runs Helm with a temporary home directory.
 func helm(t *testing.T, kubeconfig string, args ...string) (string, error) {
 	t.Helper()
 	tools, err := binaries.Build(t.Context(), os.Stderr, tool)
@@ -88,8 +87,8 @@ func helm(t *testing.T, kubeconfig string, args ...string) (string, error) {
 	return string(output), err
 }
 
-// tryUpgrade installs the release, or upgrades it to these values and the chart's
-// own for the rest. What begins with -- is a flag.
+// tryUpgrade installs or upgrades the release with these values over the chart's defaults. Arguments
+// that start with -- are passed as flags.
 func (r *release) tryUpgrade(values ...string) (string, error) {
 	r.Helper()
 	args := []string{"upgrade", "--install", "shop", "testdata/shop", "--namespace=" + r.namespace, "--timeout=60s", "--reset-values"}
@@ -108,8 +107,8 @@ func (r *release) upgrade(values ...string) {
 	require.NoError(r, err)
 }
 
-// refused is an upgrade that must fail; it returns the output.
-func (r *release) refused(values ...string) string {
+// upgradeMustFail returns Helm's output.
+func (r *release) upgradeMustFail(values ...string) string {
 	r.Helper()
 	output, err := r.tryUpgrade(values...)
 	require.Error(r, err)
@@ -144,7 +143,6 @@ func (r *release) binding() *v1alpha1.ScaleBinding {
 	return &b
 }
 
-// exists reports whether an object is stored.
 func (r *release) exists(obj client.Object, name string) bool {
 	r.Helper()
 	err := r.Client.Get(r.Context(), r.key(name), obj)
@@ -152,20 +150,20 @@ func (r *release) exists(obj client.Object, name string) bool {
 	return !apierrors.IsNotFound(err)
 }
 
-// heldBy waits until an AutoScaler holds the Deployment, confirmed, with the guard as
-// it is to be and the namespace's index of held Deployments in step.
-func (r *release) heldBy(name string, guard v1alpha1.GuardState) *v1alpha1.ScaleBinding {
+// awaitHeldBy waits until the AutoScaler holds the binding with this guard state and the ScaleGuard
+// agrees.
+func (r *release) awaitHeldBy(name string, guard v1alpha1.GuardState) *v1alpha1.ScaleBinding {
 	r.Helper()
 	require.Eventually(r, func() bool {
 		b := r.binding()
 		return !b.Free() && b.Spec.OwnerRef.Name == name && b.Status.Phase == v1alpha1.PhaseHeld &&
-			b.Spec.Guard == guard && (r.indexed() == name) == (guard == v1alpha1.GuardClosed)
-	}, handOver, 50*time.Millisecond, "%s holds the Deployment, its guard %s", name, guard)
+			b.Spec.Guard == guard && (r.guardHolder() == name) == (guard == v1alpha1.GuardClosed)
+	}, waitTimeout, 50*time.Millisecond, "waiting for %s to hold the Deployment with guard %s", name, guard)
 	return r.binding()
 }
 
-// indexed is the holder that the namespace's ScaleGuard names.
-func (r *release) indexed() string {
+// guardHolder returns the holder according to the namespace's ScaleGuards.
+func (r *release) guardHolder() string {
 	r.Helper()
 	var list v1alpha1.ScaleGuardList
 	require.NoError(r, r.Client.List(r.Context(), &list, client.InNamespace(r.namespace)))
@@ -177,10 +175,9 @@ func (r *release) indexed() string {
 	return ""
 }
 
-// scaled waits until the Deployment has the count that the metric asks for.
-func (r *release) scaled() {
+func (r *release) awaitScaled() {
 	r.Helper()
-	require.Eventually(r, func() bool { return r.replicas() == demanded }, handOver, 50*time.Millisecond, "scaled to %d", demanded)
+	require.Eventually(r, func() bool { return r.replicas() == demanded }, waitTimeout, 50*time.Millisecond, "scaled to %d", demanded)
 }
 
 // scaleAsHPA writes the count as the HPA's controller would.
@@ -190,9 +187,8 @@ func (r *release) scaleAsHPA(replicas int32) {
 	require.NoError(r, r.Client.SubResource("scale").Update(r.Context(), r.deployment(), client.WithSubResourceBody(scale), client.FieldOwner("kube-controller-manager")))
 }
 
-// writesOfTheCount are those of the whole world to this Deployment's count, through
-// its scale subresource.
-func (r *release) writesOfTheCount() int {
+// scaleWrites counts the writes to the Deployment's scale subresource by any user.
+func (r *release) scaleWrites() int {
 	r.Helper()
 	writes, err := r.Writes(r.Context(), "")
 	require.NoError(r, err)

@@ -15,29 +15,29 @@ import (
 
 func renameWithWait(r *release) {
 	r.upgrade("autoscaler=web")
-	before := r.heldBy("web", v1alpha1.GuardClosed)
-	r.scaled()
-	writes := r.writesOfTheCount()
+	before := r.awaitHeldBy("web", v1alpha1.GuardClosed)
+	r.awaitScaled()
+	writes := r.scaleWrites()
 
 	// Helm creates web-hpa before it deletes web.
 	r.upgrade("autoscaler=web-hpa", "claimPolicy=Wait")
 
-	after := r.heldBy("web-hpa", v1alpha1.GuardClosed)
+	after := r.awaitHeldBy("web-hpa", v1alpha1.GuardClosed)
 	assert.Equal(r, before.UID, after.UID, "the same binding")
 	assert.Equal(r, before.Spec.TargetUID, after.Spec.TargetUID)
 	assert.Greater(r, after.Spec.Epoch, before.Spec.Epoch, "fenced")
 	assert.False(r, r.exists(&v1alpha1.AutoScaler{}, "web"))
-	r.evaluates("web-hpa")
+	r.awaitEvaluated("web-hpa")
 	assert.Equal(r, int32(demanded), r.replicas())
-	assert.Equal(r, writes, r.writesOfTheCount(), "the hand-over writes no count")
+	assert.Equal(r, writes, r.scaleWrites(), "the handover must not scale")
 }
 
 func renameWithReject(r *release) {
 	r.upgrade("autoscaler=web")
-	before := r.heldBy("web", v1alpha1.GuardClosed)
-	r.scaled()
+	before := r.awaitHeldBy("web", v1alpha1.GuardClosed)
+	r.awaitScaled()
 
-	output := r.refused("autoscaler=web-hpa")
+	output := r.upgradeMustFail("autoscaler=web-hpa")
 
 	assert.Contains(r, output, `AutoScaler "web" already scales`)
 	assert.Contains(r, output, "or set claimPolicy: Wait to take over when it is gone")
@@ -46,33 +46,33 @@ func renameWithReject(r *release) {
 	assert.Equal(r, before.Spec, r.binding().Spec)
 	assert.Equal(r, int32(demanded), r.replicas())
 
-	// And the release goes on: the same rename, waiting.
+	// The same rename succeeds with claimPolicy Wait.
 	r.upgrade("autoscaler=web-hpa", "claimPolicy=Wait")
-	r.heldBy("web-hpa", v1alpha1.GuardClosed)
+	r.awaitHeldBy("web-hpa", v1alpha1.GuardClosed)
 }
 
 func fromHPA(r *release) {
 	r.upgrade("hpa=web")
 	r.scaleAsHPA(demanded)
-	writes := r.writesOfTheCount()
-	require.Contains(r, r.refused("hpa=web", "autoscaler=web"), `HorizontalPodAutoscaler "web" already scales Deployment "web"`)
-	require.True(r, r.exists(&autoscalingv2.HorizontalPodAutoscaler{}, "web"), "the refusal took nothing away")
+	writes := r.scaleWrites()
+	require.Contains(r, r.upgradeMustFail("hpa=web", "autoscaler=web"), `HorizontalPodAutoscaler "web" already scales Deployment "web"`)
+	require.True(r, r.exists(&autoscalingv2.HorizontalPodAutoscaler{}, "web"), "the failed upgrade keeps the HPA")
 
 	r.upgrade("autoscaler=web", "claimPolicy=Wait")
 
 	assert.False(r, r.exists(&autoscalingv2.HorizontalPodAutoscaler{}, "web"))
-	r.heldBy("web", v1alpha1.GuardClosed)
-	r.evaluates("web")
+	r.awaitHeldBy("web", v1alpha1.GuardClosed)
+	r.awaitEvaluated("web")
 	assert.Equal(r, int32(demanded), r.replicas())
-	assert.Equal(r, writes, r.writesOfTheCount(), "the hand-over writes no count")
+	assert.Equal(r, writes, r.scaleWrites(), "the handover must not scale")
 }
 
 func toHPAUnpaused(r *release) {
 	r.upgrade("autoscaler=web")
-	before := r.heldBy("web", v1alpha1.GuardClosed)
-	r.scaled()
+	before := r.awaitHeldBy("web", v1alpha1.GuardClosed)
+	r.awaitScaled()
 
-	output := r.refused("hpa=web")
+	output := r.upgradeMustFail("hpa=web")
 
 	assert.Contains(r, output, "AutoScaler web holds the replica count of Deployment "+r.namespace+"/web")
 	assert.Contains(r, output, "pause it first")
@@ -83,28 +83,28 @@ func toHPAUnpaused(r *release) {
 
 func toHPA(r *release) {
 	r.upgrade("autoscaler=web")
-	r.heldBy("web", v1alpha1.GuardClosed)
-	r.scaled()
-	writes := r.writesOfTheCount()
+	r.awaitHeldBy("web", v1alpha1.GuardClosed)
+	r.awaitScaled()
+	writes := r.scaleWrites()
 
 	// The guard opens when the AutoScaler is paused; then one upgrade does the rest.
 	r.upgrade("autoscaler=web", "paused=true")
-	r.heldBy("web", v1alpha1.GuardOpen)
+	r.awaitHeldBy("web", v1alpha1.GuardOpen)
 	r.upgrade("hpa=web")
 
 	assert.True(r, r.exists(&autoscalingv2.HorizontalPodAutoscaler{}, "web"))
-	require.Eventually(r, func() bool { return r.binding().Free() }, handOver, 50*time.Millisecond, "released")
+	require.Eventually(r, func() bool { return r.binding().Free() }, waitTimeout, 50*time.Millisecond, "released")
 	assert.Equal(r, int32(demanded), r.replicas(), "the count stays as it is")
-	assert.Equal(r, writes, r.writesOfTheCount())
+	assert.Equal(r, writes, r.scaleWrites())
 }
 
-// evaluates waits until an AutoScaler has looked at its Deployment and is content.
-func (r *release) evaluates(name string) {
+// awaitEvaluated waits until the AutoScaler is able to scale and reports the demanded count.
+func (r *release) awaitEvaluated(name string) {
 	r.Helper()
 	require.Eventually(r, func() bool {
 		var a v1alpha1.AutoScaler
 		require.NoError(r, r.Client.Get(r.Context(), r.key(name), &a))
 		return meta.IsStatusConditionTrue(a.Status.Conditions, v1alpha1.ConditionAbleToScale) &&
 			a.Status.TargetReplicas != nil && *a.Status.TargetReplicas == demanded
-	}, handOver, 50*time.Millisecond, "%s is ready", name)
+	}, waitTimeout, 50*time.Millisecond, "%s is ready", name)
 }

@@ -29,8 +29,8 @@ import (
 	"example.com/platform/autoscale-operator/test/fixture"
 )
 
-// tools release the chart with these values, delete what has left it, and wait as their users do.
-// Without values they delete everything.
+// Each tool deploys the chart with these values, prunes removed objects and waits for readiness.
+// Without values it deletes everything.
 var tools = map[string]func(r *release, values ...string){
 	"kubectl apply": kubectlApply(),
 	"Argo CD":       kubectlApply("--field-manager=argocd-controller"),
@@ -39,12 +39,12 @@ var tools = map[string]func(r *release, values ...string){
 	threeWay:        helmUpgrade("--server-side=false"),
 }
 
-// threeWay is what Helm 3 does. Its patch leaves no trace of a field that has left the manifest.
+// threeWay is Helm 3's behavior. Its patch leaves no trace of a field removed from the manifest.
 const threeWay = "Helm's three-way merge"
 
 func (r *release) deploy(values ...string) {
 	r.Helper()
-	tools[r.with](r, values...)
+	tools[r.toolName](r, values...)
 }
 
 func helmUpgrade(flags ...string) func(r *release, values ...string) {
@@ -56,7 +56,7 @@ func helmUpgrade(flags ...string) func(r *release, values ...string) {
 			return
 		}
 		// Before 1.36 the operator may restore its count during the release that deletes the AutoScaler.
-		conflicts := slices.Contains(values, named) || !r.preserves && slices.Contains(values, "replicas=3")
+		conflicts := slices.Contains(values, withReplicas) || !r.preserves && slices.Contains(values, "replicas=3")
 		if conflicts && flags[0] == "--server-side=true" {
 			values = append(values, "--force-conflicts") // the operator owns the field
 		}
@@ -85,7 +85,7 @@ func kubectlApply(flags ...string) func(r *release, values ...string) {
 				result, err := status.Compute(o)
 				require.NoError(c, err)
 				assert.Equal(c, status.CurrentStatus, result.Status, "%s: %s", o.GetKind(), result.Message)
-			}, handOver, 50*time.Millisecond)
+			}, waitTimeout, 50*time.Millisecond)
 		}
 	}
 }
@@ -101,9 +101,9 @@ func (r *release) kubectl(input []byte, args ...string) {
 }
 
 const (
-	// named is a manifest with a count, held one with an AutoScaler, which demands another count.
-	named = "replicas=2"
-	held  = "autoscaler=web"
+	// withReplicas sets a count in the manifest. withAutoScaler adds an AutoScaler that wants another.
+	withReplicas   = "replicas=2"
+	withAutoScaler = "autoscaler=web"
 )
 
 func image(tag string) string { return "image=example.com/web:" + tag }
@@ -112,15 +112,15 @@ func image(tag string) string { return "image=example.com/web:" + tag }
 func (r *release) requireReleased(tag string, replicas int32) {
 	r.Helper()
 	require.Equal(r, "example.com/web:"+tag, r.image())
-	require.Eventually(r, func() bool { return r.replicas() == replicas }, handOver, 50*time.Millisecond, "%d replicas", replicas)
+	require.Eventually(r, func() bool { return r.replicas() == replicas }, waitTimeout, 50*time.Millisecond, "%d replicas", replicas)
 }
 
-// scaleByHand waits until the API server knows that the guard is open.
+// scaleByHand retries until the API server sees that the guard is open.
 func (r *release) scaleByHand(replicas int) {
 	r.Helper()
 	require.Eventually(r, func() bool {
 		return r.Kubectl(r, "--namespace="+r.namespace, "scale", "deployment/web", fmt.Sprintf("--replicas=%d", replicas)).Run() == nil
-	}, handOver, 100*time.Millisecond, "scaled by hand")
+	}, waitTimeout, 100*time.Millisecond, "scaled by hand")
 }
 
 func (r *release) requireDeleted() {
@@ -129,54 +129,54 @@ func (r *release) requireDeleted() {
 	require.False(r, r.exists(&v1alpha1.AutoScaler{}, "web"))
 }
 
-// life is that of a service whose chart is as `helm create` makes them: it names a count as long as
+// toggleAutoscaling uses a chart in the style of `helm create`, which sets replicas only while
 // autoscaling is off.
-func life(r *release) {
+func toggleAutoscaling(r *release) {
 	r.deploy(image("1"), "replicas=3")
-	r.deploy(image("1"), held)
-	if r.preserves && r.with != threeWay {
+	r.deploy(image("1"), withAutoScaler)
+	if r.preserves && r.toolName != threeWay {
 		require.GreaterOrEqual(r, r.replicas(), int32(3), "autoscaling is switched on")
 	}
-	r.heldBy("web", v1alpha1.GuardClosed)
+	r.awaitHeldBy("web", v1alpha1.GuardClosed)
 	r.requireReleased("1", demanded)
-	r.deploy(image("2"), held)
+	r.deploy(image("2"), withAutoScaler)
 	r.requireReleased("2", demanded)
 
-	r.deploy(image("2"), held, "paused=true")
-	r.heldBy("web", v1alpha1.GuardOpen)
+	r.deploy(image("2"), withAutoScaler, "paused=true")
+	r.awaitHeldBy("web", v1alpha1.GuardOpen)
 	r.scaleByHand(2)
-	r.deploy(image("2"), held, "paused=true") // self-healing, or the next interval
+	r.deploy(image("2"), withAutoScaler, "paused=true") // self-healing, or the next interval
 	r.requireReleased("2", 2)
-	r.deploy(image("2"), held)
+	r.deploy(image("2"), withAutoScaler)
 	r.requireReleased("2", demanded)
 
-	r.heldBy("web", v1alpha1.GuardClosed)
+	r.awaitHeldBy("web", v1alpha1.GuardClosed)
 	r.deploy(image("3"), "replicas=3")
 	require.False(r, r.exists(&v1alpha1.AutoScaler{}, "web"))
 	if r.preserves {
 		require.Equal(r, int32(demanded), r.replicas(), "autoscaling is switched off")
 	}
-	require.Eventually(r, func() bool { return r.binding().Free() && r.indexed() == "" }, handOver, 50*time.Millisecond, "released")
+	require.Eventually(r, func() bool { return r.binding().Free() && r.guardHolder() == "" }, waitTimeout, 50*time.Millisecond, "released")
 	r.deploy(image("3"), "replicas=3")
 	r.requireReleased("3", 3)
 	r.deploy()
 	r.requireDeleted()
 }
 
-// count is that of a service whose manifest names a count, and then leaves it out.
-func count(r *release) {
-	r.deploy(image("1"), held, named)
-	r.heldBy("web", v1alpha1.GuardClosed)
+// replicasInManifest deploys a manifest that sets replicas, then one that omits them.
+func replicasInManifest(r *release) {
+	r.deploy(image("1"), withAutoScaler, withReplicas)
+	r.awaitHeldBy("web", v1alpha1.GuardClosed)
 	r.requireReleased("1", demanded)
-	r.deploy(image("2"), held, named)
+	r.deploy(image("2"), withAutoScaler, withReplicas)
 	r.requireReleased("2", demanded)
-	r.deploy(image("3"), held)
+	r.deploy(image("3"), withAutoScaler)
 	r.requireReleased("3", demanded)
 	if r.preserves {
 		assert.Nil(r, r.autoScaler().Status.Contention, "the count never changed")
 		return
 	}
-	require.Eventually(r, func() bool { return r.autoScaler().Status.Contention != nil }, handOver, 50*time.Millisecond)
+	require.Eventually(r, func() bool { return r.autoScaler().Status.Contention != nil }, waitTimeout, 50*time.Millisecond)
 	c := r.autoScaler().Status.Contention
 	assert.Equal(r, c.Time, c.RetryTime, "restored at once")
 }
@@ -190,15 +190,15 @@ func (r *release) autoScaler() *v1alpha1.AutoScaler {
 
 // pauseByHand shows that self-healing ends a pause only if the manifest has the field.
 func pauseByHand(r *release) {
-	r.deploy(image("1"), held)
+	r.deploy(image("1"), withAutoScaler)
 	r.requireReleased("1", demanded)
 	r.kubectl(nil, "patch", "autoscaler/web", "--type=merge", `--patch={"spec":{"paused":true}}`)
-	r.heldBy("web", v1alpha1.GuardOpen)
+	r.awaitHeldBy("web", v1alpha1.GuardOpen)
 	r.scaleByHand(2)
-	r.deploy(image("1"), held)
+	r.deploy(image("1"), withAutoScaler)
 	require.True(r, r.autoScaler().Spec.Paused)
 	r.requireReleased("1", 2)
-	r.deploy(image("1"), held, "paused=false")
+	r.deploy(image("1"), withAutoScaler, "paused=false")
 	r.requireReleased("1", demanded)
 }
 
@@ -207,20 +207,20 @@ func quota(r *release) {
 	r.kubectl(nil, "create", "quota", "pods", "--hard=pods=3")
 	// The test cluster has no quota controller, which would write the first status.
 	r.kubectl(nil, "patch", "quota/pods", "--subresource=status", `--patch={"status":{"hard":{"pods":"3"},"used":{"pods":"0"}}}`)
-	r.upgrade(held)
+	r.upgrade(withAutoScaler)
 	require.EventuallyWithT(r, func(c *assert.CollectT) {
 		ready := meta.FindStatusCondition(r.autoScaler().Status.Conditions, v1alpha1.ConditionReady)
 		require.NotNil(c, ready)
 		assert.Equal(c, metav1.ConditionFalse, ready.Status)
 		assert.Contains(c, ready.Message, "exceeded quota: pods")
-	}, handOver, 50*time.Millisecond)
+	}, waitTimeout, 50*time.Millisecond)
 }
 
-// withoutOperator goes on with a held Deployment while the operator is down.
+// withoutOperator deploys a held Deployment while the operator is down.
 func withoutOperator(r *release) {
-	r.deploy(image("4"), held)
+	r.deploy(image("4"), withAutoScaler)
 	r.requireReleased("4", demanded)
-	r.deploy(image("5"), held, named)
+	r.deploy(image("5"), withAutoScaler, withReplicas)
 	require.Equal(r, "example.com/web:5", r.image())
 	r.kubectl(nil, "delete", "scaleguards", "--all")
 	r.scaleByHand(5)
@@ -248,7 +248,7 @@ configurations: [%[1]s/config/kustomize/namereference.yaml]
 
 func TestEachToolReleasesWhatAnAutoScalerHolds(t *testing.T) {
 	if tool != binaries.Helm4 {
-		t.Skip("Helm 4 can do as Helm 3 does")
+		t.Skip("this test covers Helm 3 through Helm 4's --server-side=false")
 	}
 	for version, options := range map[string][]env.Option{"latest": nil, chart.OldestKubernetes: {env.OldestKubernetes()}} {
 		t.Run("Kubernetes "+version, func(t *testing.T) {
@@ -261,21 +261,21 @@ func TestEachToolReleasesWhatAnAutoScalerHolds(t *testing.T) {
 			for name := range tools {
 				namespaces[name] = e.Namespace(t)
 			}
-			each := func(name string, story func(r *release)) {
+			each := func(name string, scenario func(r *release)) {
 				t.Run(name, func(t *testing.T) {
 					for name := range tools {
 						t.Run(name, func(t *testing.T) {
 							t.Parallel()
-							story(&release{T: t, Env: e, namespace: namespaces[name], with: name, preserves: len(options) == 0})
+							scenario(&release{T: t, Env: e, namespace: namespaces[name], toolName: name, preserves: len(options) == 0})
 						})
 					}
 				})
 			}
-			each("autoscaling on and off", life)
-			for name, story := range map[string]func(*release){"a pause by hand": pauseByHand, "a ResourceQuota": quota} {
-				t.Run(name, func(t *testing.T) { story(&release{T: t, Env: e, namespace: e.Namespace(t), with: "Argo CD"}) })
+			each("autoscaling on and off", toggleAutoscaling)
+			for name, scenario := range map[string]func(*release){"a pause by hand": pauseByHand, "a ResourceQuota": quota} {
+				t.Run(name, func(t *testing.T) { scenario(&release{T: t, Env: e, namespace: e.Namespace(t), toolName: "Argo CD"}) })
 			}
-			each("a count in the manifest", count)
+			each("a count in the manifest", replicasInManifest)
 			require.NoError(t, operator.Stop())
 			each("without the operator", withoutOperator)
 		})
