@@ -1,5 +1,4 @@
-// Package alerts holds the alerts and the dashboard, and what is written about them, to
-// the metrics that there are.
+// Package alerts checks the alerts, the dashboard and their docs against the exported metrics.
 package alerts
 
 import (
@@ -17,7 +16,7 @@ import (
 const (
 	root      = "../../"
 	rulesFile = "charts/autoscale-operator/files/alerts.yaml"
-	// runbookURL is what the chart replaces.
+	// runbookURL is a placeholder that the chart replaces.
 	runbookURL = "RUNBOOK_URL#"
 	runbooks   = "docs/runbooks.md"
 )
@@ -56,15 +55,15 @@ func TestEveryAlertSaysWhatIsWrongHowBadlyAndWhatToDo(t *testing.T) {
 		t.Run(a.Name, func(t *testing.T) {
 			assert.False(t, seen[a.Name], "another alert has this name")
 			seen[a.Name] = true
-			assert.True(t, strings.HasPrefix(a.Name, "Autoscale"), "whose alert it is")
+			assert.True(t, strings.HasPrefix(a.Name, "Autoscale"), "alert names start with Autoscale")
 			pending, err := model.ParseDuration(a.For)
 			require.NoError(t, err)
-			assert.Positive(t, pending, "a single bad scrape is no alert")
+			assert.Positive(t, pending, "a single bad scrape must not fire the alert")
 			require.Len(t, a.Labels, 1)
 			assert.Contains(t, []string{"critical", "warning", "info"}, a.Labels["severity"])
 			require.Len(t, a.Annotations, 3)
-			assert.Regexp(t, `\{\{ .*\$labels\..*\}\}.*\.$`, a.Annotations["summary"], "a sentence that says which")
-			assert.Regexp(t, `(?s)^[A-Z].{60,}\.$`, a.Annotations["description"], "what follows from it")
+			assert.Regexp(t, `\{\{ .*\$labels\..*\}\}.*\.$`, a.Annotations["summary"], "the summary is a sentence that names the affected object")
+			assert.Regexp(t, `(?s)^[A-Z].{60,}\.$`, a.Annotations["description"], "the description explains the impact")
 			assert.Equal(t, runbookURL+strings.ToLower(a.Name), a.Annotations["runbook_url"])
 		})
 	}
@@ -88,7 +87,7 @@ func TestEachAlertHasARunbookAndEachRunbookAnAlert(t *testing.T) {
 	assert.Equal(t, names, sections)
 }
 
-// ruleTest is a file of promtool's, as far as it is looked at here.
+// ruleTest is a subset of promtool's test file format.
 type ruleTest struct {
 	Tests []struct {
 		Name   string `json:"name"`
@@ -100,7 +99,7 @@ type ruleTest struct {
 	} `json:"tests"`
 }
 
-// Promtool runs the tests (with the integration tag); none may be missing.
+// This only checks coverage. promtool runs the tests under the integration tag.
 func TestEveryAlertIsTestedToFireAndToKeepSilent(t *testing.T) {
 	files, err := filepath.Glob("testdata/*.yaml")
 	require.NoError(t, err)

@@ -17,7 +17,7 @@ import (
 	"example.com/platform/autoscale-operator/test/env/binaries"
 )
 
-// object is what of the chart's objects is looked at here.
+// object holds the fields of a rendered object that these tests check.
 type object struct {
 	Kind string            `json:"kind"`
 	Data map[string]string `json:"data"`
@@ -29,8 +29,7 @@ type object struct {
 	} `json:"spec"`
 }
 
-// rendered are the chart's objects of a kind, with the values that docs/monitoring.md
-// shows.
+// rendered returns the chart's objects of a kind, using the values in docs/monitoring.md.
 func rendered(t *testing.T, kind string) []object {
 	t.Helper()
 	tools, err := binaries.Build(t.Context(), os.Stderr, binaries.Helm4)

@@ -12,7 +12,7 @@ import (
 
 const dashboardFile = "charts/autoscale-operator/files/dashboard.json"
 
-// board is a Grafana dashboard, as far as it is looked at here.
+// board is a subset of Grafana's dashboard model.
 type board struct {
 	ID            *int   `json:"id"`
 	UID           string `json:"uid"`
@@ -66,18 +66,18 @@ func dashboard(t *testing.T) *board {
 	return &b
 }
 
-// substituted is a text with values in the place of Grafana's variables.
-func substituted(text string) string {
+// expandVariables replaces Grafana variables with example values.
+func expandVariables(text string) string {
 	return strings.NewReplacer("$__rate_interval", "5m", "$job", "autoscale-operator", "$namespace", "shop|pay", "$autoscaler", "web").Replace(text)
 }
 
 func TestTheDashboardCanBeImportedAnywhereAndStaysTheSame(t *testing.T) {
 	b := dashboard(t)
-	assert.Nil(t, b.ID, "a number is one Grafana's alone")
-	assert.Equal(t, "autoscale-operator", b.UID, "links to it rest on this")
+	assert.Nil(t, b.ID, "the numeric ID is specific to one Grafana instance")
+	assert.Equal(t, "autoscale-operator", b.UID, "links depend on a stable UID")
 	assert.GreaterOrEqual(t, b.SchemaVersion, 39)
 	assert.Empty(t, b.Links)
-	assert.NotContains(t, read(t, dashboardFile), "://", "nothing leads outside")
+	assert.NotContains(t, read(t, dashboardFile), "://", "no external links")
 	var variables []string
 	for _, v := range b.Templating.List {
 		variables = append(variables, v.Name)
@@ -91,16 +91,16 @@ func TestEveryPanelIsExplainedHasAUnitAndAPlaceOfItsOwn(t *testing.T) {
 	ids := map[int]bool{}
 	for i, p := range b.Panels {
 		where := fmt.Sprintf("panel %q", p.Title)
-		assert.False(t, ids[p.ID], "%s: its id is another one's", where)
+		assert.False(t, ids[p.ID], "%s: duplicate ID", where)
 		ids[p.ID] = true
 		assert.LessOrEqual(t, p.GridPos.X+p.GridPos.W, 24, where)
 		for _, other := range b.Panels[:i] {
-			assert.False(t, p.GridPos.overlaps(other.GridPos), "%s lies over %q", where, other.Title)
+			assert.False(t, p.GridPos.overlaps(other.GridPos), "%s overlaps %q", where, other.Title)
 		}
 		if p.Type == "row" {
 			continue
 		}
-		require.NotZero(t, i, "the first is a row")
+		require.NotZero(t, i, "the first panel must be a row")
 		assert.Regexp(t, `(?s)^[A-Z].{25,}[.]$`, p.Description, where)
 		assert.NotEmpty(t, p.FieldConfig.Defaults.Unit, where)
 		assert.NotEmpty(t, p.Targets, where)
@@ -115,8 +115,8 @@ func TestEveryPanelAsksForMetricsThatExist(t *testing.T) {
 	c, b := newCatalog(t), dashboard(t)
 	for _, p := range b.Panels {
 		for _, target := range p.Targets {
-			expr := substituted(target.Expr)
-			require.NotContains(t, expr, "$", "a variable that the dashboard lacks")
+			expr := expandVariables(target.Expr)
+			require.NotContains(t, expr, "$", "undefined dashboard variable")
 			c.check(t, expr, fmt.Sprintf("panel %q, %s", p.Title, target.RefID))
 		}
 	}
@@ -128,13 +128,13 @@ func TestTheVariablesAreTakenFromMetricsThatExist(t *testing.T) {
 		inner := strings.TrimSuffix(strings.TrimPrefix(v.Definition, "label_values("), ")")
 		cut := strings.LastIndex(inner, ", ")
 		require.Positive(t, cut, v.Name)
-		selector, label := substituted(inner[:cut]), inner[cut+2:]
+		selector, label := expandVariables(inner[:cut]), inner[cut+2:]
 		assert.Equal(t, v.Name, label)
 		c.check(t, "group by ("+label+") ("+selector+")", "variable "+v.Name)
 	}
 }
 
-// What an operator of the operator wants to know; each is a row.
+// Each row answers one operational question.
 func TestEveryQuestionHasARow(t *testing.T) {
 	var rows []string
 	for _, p := range dashboard(t).Panels {
@@ -156,7 +156,7 @@ func TestEveryQuestionHasARow(t *testing.T) {
 	}, rows)
 }
 
-// Every metric of ours is to be seen somewhere: what nobody looks at need not be kept.
+// A metric that is not worth showing is not worth exporting.
 func TestEveryMetricOfOursIsOnTheDashboard(t *testing.T) {
 	shown := read(t, dashboardFile)
 	for name := range newCatalog(t).labels {

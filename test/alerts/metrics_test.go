@@ -19,15 +19,15 @@ import (
 	"example.com/platform/autoscale-operator/controller"
 )
 
-// catalog is what an expression may ask for.
+// catalog lists the metrics that expressions may use.
 type catalog struct {
-	// labels of each metric that there is, by its name.
+	// labels maps a metric name to its label names.
 	labels map[string][]string
-	// values that a label of our own metrics can have, where they are constants.
+	// values maps each of our enum labels to its possible values.
 	values map[string][]string
 }
 
-// targetLabels are those that a scrape adds.
+// targetLabels are added by the scrape.
 var targetLabels = []string{"namespace", "job", "service", "pod", "instance"}
 
 var (
@@ -41,7 +41,7 @@ var (
 func newCatalog(t *testing.T) *catalog {
 	t.Helper()
 	c := &catalog{labels: map[string][]string{}}
-	// Of the page, since not all of our own are the controller's.
+	// Start from the docs, because the controller does not register all of our metrics.
 	for _, m := range ownMetric.FindAllStringSubmatch(read(t, "docs/metrics.md"), -1) {
 		c.labels[m[1]] = nil
 	}
@@ -67,7 +67,7 @@ func newCatalog(t *testing.T) *catalog {
 	return c
 }
 
-// describe adds what a collector announces.
+// describe adds a collector's metrics.
 func (c *catalog) describe(t *testing.T, from prometheus.Collector) {
 	t.Helper()
 	descs := make(chan *prometheus.Desc)
@@ -83,8 +83,7 @@ func (c *catalog) describe(t *testing.T, from prometheus.Collector) {
 	}
 }
 
-// gatherAPIServer adds the API server's counts of the webhooks that it calls, as its
-// own package makes them.
+// gatherAPIServer adds the API server's admission webhook metrics.
 func (c *catalog) gatherAPIServer(t *testing.T) {
 	t.Helper()
 	m := admissionmetrics.Metrics
@@ -115,8 +114,8 @@ func (c *catalog) metric(series string) (names []string, found bool) {
 	return nil, false
 }
 
-// check holds an expression to the metrics, labels and constants that there are: one
-// that is misspelled would be an alert that never comes, or a panel that stays empty.
+// check verifies that an expression uses only known metrics, labels and values. A typo would
+// silently disable an alert or leave a panel empty.
 func (c *catalog) check(t *testing.T, text, where string) {
 	t.Helper()
 	expr, err := parser.NewParser(parser.Options{}).ParseExpr(text)
@@ -142,16 +141,16 @@ func (c *catalog) checkSelector(t *testing.T, s *parser.VectorSelector, where st
 		if m.Name == model.MetricNameLabel {
 			continue
 		}
-		assert.Contains(t, append(targetLabels, names...), m.Name, "%s: a label of %s", where, s.Name)
+		assert.Contains(t, append(targetLabels, names...), m.Name, "%s: unknown label on %s", where, s.Name)
 		if known := c.values[m.Name]; known != nil && strings.HasPrefix(s.Name, "autoscale_") {
 			for value := range strings.SplitSeq(m.Value, "|") {
-				assert.Contains(t, known, value, "%s: a %s of %s", where, m.Name, s.Name)
+				assert.Contains(t, known, value, "%s: unknown %s on %s", where, m.Name, s.Name)
 			}
 		}
 	}
 }
 
-// checkGrouping: what a sum is grouped by must be a label of what is summed.
+// checkGrouping verifies that the grouping labels exist on the aggregated metrics.
 func (c *catalog) checkGrouping(t *testing.T, a *parser.AggregateExpr, where string) {
 	t.Helper()
 	if a.Without {
@@ -164,7 +163,7 @@ func (c *catalog) checkGrouping(t *testing.T, a *parser.AggregateExpr, where str
 			}
 			names, _ := c.metric(m.Value)
 			for _, by := range a.Grouping {
-				assert.Contains(t, append(targetLabels, names...), by, "%s: %s is grouped by it", where, m.Value)
+				assert.Contains(t, append(targetLabels, names...), by, "%s: %s is grouped by an unknown label", where, m.Value)
 			}
 		}
 	}

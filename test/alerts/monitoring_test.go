@@ -16,8 +16,7 @@ var update = flag.Bool("update", false, "write the tables of docs/monitoring.md"
 
 const monitoringPage = "docs/monitoring.md"
 
-// The tables of docs/monitoring.md are what the alerts and the dashboard say. After a
-// change:
+// The tables in docs/monitoring.md are generated from the alerts and the dashboard:
 //
 //	go test ./test/alerts -run TestTheMonitoringPage -update
 func TestTheMonitoringPageListsTheAlertsAndTheRows(t *testing.T) {

@@ -21,7 +21,6 @@ func promtool(t *testing.T) string {
 	return tools.Path(binaries.Promtool)
 }
 
-// Prometheus' own tool reads the rules and plays series against them.
 func TestPromtoolAcceptsTheAlertsAndTheirTests(t *testing.T) {
 	tool := promtool(t)
 	t.Run("the rules", func(t *testing.T) {
