@@ -1,5 +1,4 @@
-// Package builders makes objects for tests: valid by default, changed by what a
-// test is about.
+// Package builders builds test objects that are valid by default.
 package builders
 
 import (
@@ -16,8 +15,8 @@ import (
 // AutoScaler builds an AutoScaler.
 type AutoScaler struct{ obj v1alpha1.AutoScaler }
 
-// MakeAutoScaler gives one for the Deployment "web" with bounds 2 to 20, polled
-// every 15 s, with no limit on steps and no window.
+// MakeAutoScaler returns a builder that targets the Deployment "web" with bounds 2 to 20, a 15 s
+// poll interval, default steps and no scale-down window.
 func MakeAutoScaler(namespace, name string) *AutoScaler {
 	return &AutoScaler{v1alpha1.AutoScaler{
 		TypeMeta:   metav1.TypeMeta{APIVersion: v1alpha1.GroupVersion.String(), Kind: "AutoScaler"},
@@ -32,7 +31,7 @@ func MakeAutoScaler(namespace, name string) *AutoScaler {
 	}}
 }
 
-// Obj is the object.
+// Obj returns a copy of the object, with a default metric if none was added.
 func (b *AutoScaler) Obj() *v1alpha1.AutoScaler {
 	if len(b.obj.Spec.Metrics) == 0 {
 		b.Metric("load", "total", "100")
@@ -40,7 +39,7 @@ func (b *AutoScaler) Obj() *v1alpha1.AutoScaler {
 	return b.obj.DeepCopy()
 }
 
-// UID sets the UID, as storage would.
+// UID sets metadata.uid.
 func (b *AutoScaler) UID(uid string) *AutoScaler { b.obj.UID = types.UID(uid); return b }
 
 // Target sets the Deployment.
@@ -97,7 +96,7 @@ func (b *AutoScaler) Window(seconds int32) *AutoScaler {
 	return b
 }
 
-// DownInterval sets the common behavior's least time between scale-downs.
+// DownInterval sets the common behavior's minimum interval between scale-downs.
 func (b *AutoScaler) DownInterval(seconds int32) *AutoScaler {
 	b.obj.Spec.Behavior.ScaleDownMinIntervalSeconds = &seconds
 	return b
@@ -112,15 +111,14 @@ func (b *AutoScaler) Tolerance(share string) *AutoScaler {
 // MetricProfile builds a MetricProfile.
 type MetricProfile struct{ obj v1alpha1.MetricProfile }
 
-// MakeMetricProfile gives one that every namespace may use, asked of the endpoint
-// "main".
+// MakeMetricProfile returns a builder for the endpoint "main" that allows all namespaces.
 func MakeMetricProfile(name string) *MetricProfile {
 	return &MetricProfile{v1alpha1.MetricProfile{
 		TypeMeta:   metav1.TypeMeta{APIVersion: v1alpha1.GroupVersion.String(), Kind: "MetricProfile"},
 		ObjectMeta: metav1.ObjectMeta{Name: name},
 		Spec: v1alpha1.MetricProfileSpec{
 			Endpoint: "main",
-			// The profile's name in the query lets a fixture answer each by itself.
+			// The name in the query lets a fixture respond differently per profile.
 			Query:             "sum(rate(requests_total{profile='" + name + "', namespace=$namespace, deployment=$target}[1m]))",
 			Semantics:         v1alpha1.SemanticsTotal,
 			AllowedNamespaces: []v1alpha1.NamespaceName{v1alpha1.AllNamespaces},
@@ -129,7 +127,7 @@ func MakeMetricProfile(name string) *MetricProfile {
 	}}
 }
 
-// Obj is the object.
+// Obj returns a copy of the object.
 func (b *MetricProfile) Obj() *v1alpha1.MetricProfile { return b.obj.DeepCopy() }
 
 // Query sets the query.
@@ -144,8 +142,7 @@ func (b *MetricProfile) Allow(namespaces ...v1alpha1.NamespaceName) *MetricProfi
 	return b
 }
 
-// Deployment gives a Deployment with this many replicas; a negative number leaves
-// spec.replicas out.
+// Deployment returns a minimal Deployment. Negative replicas leave spec.replicas unset.
 func Deployment(namespace, name string, replicas int32) *appsv1.Deployment {
 	labels := map[string]string{"app": name}
 	d := &appsv1.Deployment{
@@ -164,7 +161,7 @@ func Deployment(namespace, name string, replicas int32) *appsv1.Deployment {
 	return d
 }
 
-// HPA gives a HorizontalPodAutoscaler of a Deployment.
+// HPA returns a HorizontalPodAutoscaler that targets a Deployment.
 func HPA(namespace, name, deployment string) *autoscalingv2.HorizontalPodAutoscaler {
 	low := int32(1)
 	return &autoscalingv2.HorizontalPodAutoscaler{
