@@ -1,4 +1,4 @@
-// Package crds has the CustomResourceDefinitions of other projects for tests.
+// Package crds provides third-party CustomResourceDefinitions for tests.
 package crds
 
 import (
@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Kinds whose modules the go command does not serve, reduced to the fields that tests use.
+// These CRDs cannot be downloaded as Go modules. The copies keep only the fields that tests use.
 var (
 	//go:embed watermarkpodautoscaler.yaml
 	watermarkPodAutoscaler []byte
@@ -25,36 +25,36 @@ var (
 	helmRelease []byte
 )
 
-// WatermarkPodAutoscaler is Datadog's.
+// WatermarkPodAutoscaler returns the Datadog CRD.
 func WatermarkPodAutoscaler() (*apiextensionsv1.CustomResourceDefinition, error) {
 	return decode(watermarkPodAutoscaler)
 }
 
-// Application is Argo CD's.
+// Application returns the Argo CD CRD.
 func Application() (*apiextensionsv1.CustomResourceDefinition, error) { return decode(application) }
 
-// HelmRelease is Flux's.
+// HelmRelease returns the Flux CRD.
 func HelmRelease() (*apiextensionsv1.CustomResourceDefinition, error) { return decode(helmRelease) }
 
-// ScaledObject is KEDA's.
+// ScaledObject returns the KEDA CRD.
 func ScaledObject(ctx context.Context) (*apiextensionsv1.CustomResourceDefinition, error) {
 	return first(read(ctx, "github.com/kedacore/keda/v2@v2.21.0", "h1:R6z2HZvstK4RLUMxroNACzBj74xGxt3kG59b5Xc+Xps=",
 		"config/crd/bases/keda.sh_scaledobjects.yaml"))
 }
 
-// Kustomization is Flux's.
+// Kustomization returns the Flux CRD.
 func Kustomization(ctx context.Context) (*apiextensionsv1.CustomResourceDefinition, error) {
 	return first(read(ctx, "github.com/fluxcd/kustomize-controller@v1.9.6", "h1:XB+G3A0mky0j5uVHZWv4oSlS2RvZBoNIUhstIvY0JKE=",
 		"config/crd/bases/kustomize.toolkit.fluxcd.io_kustomizations.yaml"))
 }
 
-// CertManager are Issuers and Certificates.
+// CertManager returns the Certificate, Issuer and ClusterIssuer CRDs.
 func CertManager(ctx context.Context) ([]*apiextensionsv1.CustomResourceDefinition, error) {
 	return read(ctx, "github.com/cert-manager/cert-manager@v1.21.2", "h1:UWgoYM+KLNtRlqmoWOKjKBOBUPVHeepQ6/ac3ERJW68=",
 		"deploy/crds/cert-manager.io_certificates.yaml", "deploy/crds/cert-manager.io_issuers.yaml", "deploy/crds/cert-manager.io_clusterissuers.yaml")
 }
 
-// PrometheusOperator are ServiceMonitors and PrometheusRules.
+// PrometheusOperator returns the ServiceMonitor and PrometheusRule CRDs.
 func PrometheusOperator(ctx context.Context) ([]*apiextensionsv1.CustomResourceDefinition, error) {
 	return read(ctx, "github.com/prometheus-operator/prometheus-operator@v0.85.0", "h1:M5xLCLEoaW2IJfnuCwFzzpL+jSVQu3KGT84Pye+fW8s=",
 		"example/prometheus-operator-crd/monitoring.coreos.com_servicemonitors.yaml", "example/prometheus-operator-crd/monitoring.coreos.com_prometheusrules.yaml")
@@ -72,12 +72,12 @@ func decode(data []byte) (*apiextensionsv1.CustomResourceDefinition, error) {
 	return crd, yaml.UnmarshalStrict(data, crd)
 }
 
-// read returns CRDs from files of a module, which the go command downloads once. The checksum
-// pins its content. The module is no dependency of the project.
+// read downloads a module and decodes CRDs from its files. The module is not in go.mod, so sum pins
+// its content.
 func read(ctx context.Context, module, sum string, files ...string) ([]*apiextensionsv1.CustomResourceDefinition, error) {
 	command := exec.CommandContext(ctx, "go", "mod", "download", "-json", module)
 	command.Env = append(os.Environ(), "GOWORK=off")
-	command.Dir = os.TempDir() // outside of any module, whose go.sum it would write
+	command.Dir = os.TempDir() // run outside the module to leave go.sum unchanged
 	out, err := command.Output()
 	var found struct{ Dir, Sum, Error string }
 	if jsonErr := json.Unmarshal(out, &found); err != nil || jsonErr != nil {
