@@ -18,7 +18,7 @@ import (
 	"example.com/platform/autoscale-operator/webhook"
 )
 
-// webhooks returns those of both configurations, which have the same fields.
+// webhooks returns the mutating and the validating webhooks, decoded into one type.
 func webhooks(t *testing.T, objects []*unstructured.Unstructured) []admissionv1.MutatingWebhook {
 	t.Helper()
 	var all []admissionv1.MutatingWebhook
@@ -31,8 +31,8 @@ func webhooks(t *testing.T, objects []*unstructured.Unstructured) []admissionv1.
 	return all
 }
 
-// FC-37, FC-42: an operator that is down stops no kind but its own, no deletion and no status,
-// and no label turns admission off.
+// FC-37, FC-42: an operator outage must not block other kinds, deletions or status updates. No label
+// disables admission.
 func TestFC42_WebhooksMatchTheOperatorsKindsAlone(t *testing.T) {
 	paths := map[string][]string{}
 	for _, w := range webhooks(t, render(t)) {
@@ -51,7 +51,7 @@ func TestFC42_WebhooksMatchTheOperatorsKindsAlone(t *testing.T) {
 	}, paths, "each path is registered for its kind")
 }
 
-// secretOf returns the first part of a webhook's path.
+// secretOf returns the first segment of a webhook's path.
 func secretOf(t *testing.T, w admissionv1.MutatingWebhook) string {
 	t.Helper()
 	secret := regexp.MustCompile("^/([a-z0-9]{32,})/").FindStringSubmatch(*w.ClientConfig.Service.Path)
@@ -70,7 +70,7 @@ func TestTheWebhooksHaveOneSecretWhichUpgradesKeep(t *testing.T) {
 	for _, w := range append(webhooks(t, installed), webhooks(t, upgraded)...) {
 		assert.Equal(t, secret, secretOf(t, w), w.Name)
 	}
-	assert.NotEqual(t, secret, secretOf(t, webhooks(t, render(t))[0]), "another install has another one")
+	assert.NotEqual(t, secret, secretOf(t, webhooks(t, render(t))[0]), "each install gets its own secret")
 
 	const chosen = "0123456789abcdef0123456789abcdef"
 	replaced, err := chart.Render(chart.Release{Stored: installed}, chart.Set("webhook.pathSecret="+chosen))
@@ -78,8 +78,7 @@ func TestTheWebhooksHaveOneSecretWhichUpgradesKeep(t *testing.T) {
 	assert.Equal(t, chosen, secretOf(t, webhooks(t, replaced)[0]))
 }
 
-// FC-49: upgrades and GitOps tools keep a CA bundle that was injected, because no template has
-// one.
+// FC-49: the templates omit the CA bundle, so upgrades and GitOps tools keep the injected one.
 func TestFC49_NoBundleIsRendered(t *testing.T) {
 	renderSets(t, func(t *testing.T, set string, objects []*unstructured.Unstructured) {
 		t.Helper()
@@ -101,8 +100,7 @@ func TestFC49_NoBundleIsRendered(t *testing.T) {
 	})
 }
 
-// guard returns the binding's actions by the names of the validating policies, and the names
-// of the mutating ones.
+// guard returns the actions of each validating policy and the names of the mutating policies.
 func guard(t *testing.T, objects []*unstructured.Unstructured) (actions map[string][]admissionv1.ValidationAction, mutating []string) {
 	t.Helper()
 	actions = map[string][]admissionv1.ValidationAction{}
@@ -154,7 +152,7 @@ func TestModesOfTheGuard(t *testing.T) {
 	})
 }
 
-// The guard lets the operator pass by the name of the account that its pods have.
+// The guard exempts the operator by its ServiceAccount name.
 func TestTheGuardKnowsTheAccountOfThePods(t *testing.T) {
 	renderSets(t, func(t *testing.T, _ string, objects []*unstructured.Unstructured) {
 		t.Helper()
@@ -165,12 +163,11 @@ func TestTheGuardKnowsTheAccountOfThePods(t *testing.T) {
 	})
 }
 
-// FC-37: a rule about kinds that are not the operator's fails open.
 func TestFC37_RulesAboutOtherKindsFailOpen(t *testing.T) {
 	const omitted = "autoscale-operator-guard-omitted"
 	objects := render(t, "guard.exemptNamespaces={kube-system}")
 	checkPolicy := func(name string, failure *admissionv1.FailurePolicyType, param *admissionv1.ParamKind, match *admissionv1.MatchResources) {
-		assert.Nil(t, match.ObjectSelector, "%s: a writer sets the labels", name)
+		assert.Nil(t, match.ObjectSelector, "%s: writers could bypass a label selector", name)
 		for _, rule := range match.ResourceRules {
 			assert.Subset(t, []admissionv1.OperationType{admissionv1.Create, admissionv1.Update}, rule.Operations, name)
 			assert.NotContains(t, rule.APIGroups, "*", name)
@@ -180,7 +177,7 @@ func TestFC37_RulesAboutOtherKindsFailOpen(t *testing.T) {
 			return
 		}
 		assert.Equal(t, admissionv1.Ignore, *failure, name)
-		if name != omitted { // it is for Deployments without an AutoScaler
+		if name != omitted { // this policy covers Deployments without an AutoScaler
 			assert.Equal(t, "ScaleGuard", param.Kind, name)
 		}
 		assert.Equal(t, []metav1.LabelSelectorRequirement{{
@@ -189,7 +186,7 @@ func TestFC37_RulesAboutOtherKindsFailOpen(t *testing.T) {
 	}
 	checkBinding := func(name string, ref *admissionv1.ParamRef, match *admissionv1.MatchResources) {
 		if name != "autoscale-operator-guard-bindings" && name != omitted {
-			// Without a namespace it is the request's.
+			// An empty namespace selects the request's namespace.
 			assert.Equal(t, &admissionv1.ParamRef{Selector: &metav1.LabelSelector{}, ParameterNotFoundAction: new(admissionv1.AllowAction)}, ref, name)
 			assert.Nil(t, match, name)
 		}

@@ -29,7 +29,7 @@ var update = flag.Bool("update", false, "write the snapshots")
 // oldest is a release on the oldest Kubernetes that the chart supports.
 var oldest = chart.Release{KubeVersion: chart.OldestKubernetes}
 
-// render renders the chart with values as those of --set.
+// render renders the chart with values in --set syntax.
 func render(t *testing.T, settings ...string) []*unstructured.Unstructured {
 	t.Helper()
 	objects, err := chart.Render(chart.Release{}, chart.Set(strings.Join(settings, ",")))
@@ -37,7 +37,7 @@ func render(t *testing.T, settings ...string) []*unstructured.Unstructured {
 	return objects
 }
 
-// valueSets are the files of values in testdata, by name.
+// valueSets returns the values files in testdata by name.
 func valueSets(t *testing.T) map[string]map[string]any {
 	t.Helper()
 	paths, err := filepath.Glob(filepath.Join("testdata", "values", "*.yaml"))
@@ -50,7 +50,7 @@ func valueSets(t *testing.T) map[string]map[string]any {
 	return sets
 }
 
-// renderSets runs a test for each file of values.
+// renderSets runs a subtest for each values file.
 func renderSets(t *testing.T, test func(t *testing.T, set string, objects []*unstructured.Unstructured)) {
 	t.Helper()
 	for set, values := range valueSets(t) {
@@ -69,7 +69,6 @@ func readValues(t *testing.T, path string) map[string]any {
 	return values
 }
 
-// find returns the object of a kind and name.
 func find(t *testing.T, objects []*unstructured.Unstructured, kind, name string) *unstructured.Unstructured {
 	t.Helper()
 	for _, o := range objects {
@@ -95,8 +94,8 @@ func ofKind[T any](t *testing.T, objects []*unstructured.Unstructured, kind stri
 	return found
 }
 
-// TestSnapshots shows a reviewer what a change of a template does. CRDs, dashboard and alerts
-// have files of their own.
+// The snapshots show reviewers the effect of a template change. CRDs, the dashboard and the alerts
+// are skipped because they have their own files.
 func TestSnapshots(t *testing.T) {
 	renderSets(t, func(t *testing.T, set string, objects []*unstructured.Unstructured) {
 		t.Helper()
@@ -127,7 +126,7 @@ func TestAVersionOfKubernetesThatIsTooOldIsRefused(t *testing.T) {
 	assert.ErrorContains(t, err, chart.OldestKubernetes)
 }
 
-// Templates are upgraded with the release, and CRDs stay when it is uninstalled.
+// The CRDs are templates so that Helm upgrades them. They are kept on uninstall.
 func TestTheCRDsAreTheGeneratedOnes(t *testing.T) {
 	paths, err := filepath.Glob(filepath.Join("..", "..", "config", "crd", "*.yaml"))
 	require.NoError(t, err)
@@ -160,7 +159,7 @@ func canonical(t *testing.T, o *unstructured.Unstructured) string {
 	return string(text)
 }
 
-// FC-47: a name that is too long is cut, and gets a hash.
+// FC-47: long names are truncated and get a hash suffix.
 func TestFC47_NamesOfLongReleasesAreValidAndUnique(t *testing.T) {
 	values := valueSets(t)["full"]
 	values["nameOverride"] = ""
@@ -206,7 +205,7 @@ func TestAlertsAndDashboardAreTheFiles(t *testing.T) {
 	assert.JSONEq(t, read(t, chartDir, "files", "dashboard.json"), data["autoscale-operator-scaler.json"])
 }
 
-// A certificate that is renewed less than a fortnight before its end is not late by then.
+// If renewBefore is under two weeks, the expiry alert's threshold shrinks with it.
 func TestACertificateIsLateByWhenItShouldBeRenewed(t *testing.T) {
 	for setting, want := range map[string]string{
 		"certificates.renewBefore=336h":    "7 * 86400",

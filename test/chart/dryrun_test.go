@@ -19,7 +19,7 @@ import (
 	"example.com/platform/autoscale-operator/test/managers/crds"
 )
 
-// The API server knows its schemas best. A field that it does not know is an error.
+// A server-side dry run catches unknown and invalid fields.
 func TestTheAPIServerTakesEveryObject(t *testing.T) {
 	e := env.New(t, env.Own())
 	certManager, err := crds.CertManager(t.Context())
@@ -48,7 +48,7 @@ func TestTheAPIServerTakesEveryObject(t *testing.T) {
 				assert.NoError(collect, err, "%s %s", o.GetKind(), o.GetName())
 			}, 10*time.Second, 100*time.Millisecond)
 		}
-		if set == "full" { // Its pods are on the node's network.
+		if set == "full" { // These pods use the host network.
 			return
 		}
 		pod := &corev1.Pod{

@@ -18,7 +18,7 @@ import (
 	"example.com/platform/autoscale-operator/test/env/chart"
 )
 
-// Two installs share no object, and each looks at its own namespaces only.
+// Two installs share no objects, and each matches only its own namespaces.
 func TestTwoInstallsDoNotMeet(t *testing.T) {
 	owners := map[string]string{}
 	for release, namespace := range map[string]string{"one": "shop", "two": "bank"} {
@@ -32,7 +32,7 @@ func TestTwoInstallsDoNotMeet(t *testing.T) {
 		}
 		watched := metav1.LabelSelectorRequirement{Key: "kubernetes.io/metadata.name", Operator: metav1.LabelSelectorOpIn, Values: []string{namespace}}
 		for _, w := range webhooks(t, objects) {
-			if !strings.HasPrefix(w.Name, "metricprofiles.") { // They have no namespace.
+			if !strings.HasPrefix(w.Name, "metricprofiles.") { // MetricProfiles are cluster-scoped.
 				assert.Equal(t, []metav1.LabelSelectorRequirement{watched}, w.NamespaceSelector.MatchExpressions, w.Name)
 			}
 		}
@@ -51,7 +51,7 @@ func namespace(name string) *unstructured.Unstructured {
 	return o
 }
 
-// installed returns the object by which an install is known, as Helm stores it.
+// installed returns the webhook configuration that identifies an install, as Helm stores it.
 func installed(t *testing.T, release, settings string) *unstructured.Unstructured {
 	t.Helper()
 	objects, err := chart.Render(chart.Release{Name: release, Namespace: release}, chart.Set(settings))
@@ -93,7 +93,7 @@ func TestAnInstallThatOverlapsIsRefused(t *testing.T) {
 	}
 }
 
-// Helm puts the operator's rights into its namespaces, so all must exist but the release's own.
+// The chart creates RoleBindings in the watched namespaces, so all but the release's must exist.
 func TestANamespaceThatIsMissingIsRefused(t *testing.T) {
 	release := chart.Release{Namespace: "operators", Stored: []*unstructured.Unstructured{namespace("default"), namespace("shop")}}
 	_, err := chart.Render(release, chart.Set("watchNamespaces={shop,operators}"))
@@ -105,7 +105,7 @@ func TestANamespaceThatIsMissingIsRefused(t *testing.T) {
 	assert.ErrorContains(t, err, "kubectl create namespace depot")
 }
 
-// Each rendering of a new install has another CA. Upgrades find the Secret.
+// Each new install generates a CA. Upgrades reuse the existing Secret.
 func TestAGeneratedCertificateIsKept(t *testing.T) {
 	values := chart.Set("certificates.mode=generated")
 	first, err := chart.Render(chart.Release{}, values)
@@ -170,7 +170,7 @@ func TestFC46_AnUmbrellaThatConverges(t *testing.T) {
 	assert.ElementsMatch(t, []string{"MetricProfile", "AutoScaler"}, ours())
 }
 
-// A chart above this one may share values with it, and leave it out by a condition.
+// A parent chart may pass global values and an enabled condition.
 func TestAChartAboveMayAddItsOwnValues(t *testing.T) {
 	render(t, "enabled=true", "global.registry=example.com")
 }

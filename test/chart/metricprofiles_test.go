@@ -16,7 +16,7 @@ import (
 
 const withProfiles = "metricProfiles.enabled=true,config.endpoints[0].name=long-term,config.endpoints[0].url=http://thanos"
 
-// metricProfiles are those of the chart, by name, whether they are hooks or not.
+// metricProfiles returns the chart's profiles by name, including hooks.
 func metricProfiles(t *testing.T, release chart.Release) map[string]*v1alpha1.MetricProfile {
 	t.Helper()
 	files, err := chart.Files(&release, chart.Set(withProfiles))
@@ -41,8 +41,8 @@ func TestTheMetricProfilesAreValid(t *testing.T) {
 	assert.Len(t, profiles, 5)
 }
 
-// A profile that is there already, of a release that was uninstalled, is taken over or refused by
-// Helm, as any other object. A hook would delete it first.
+// Helm adopts or rejects a profile left by an uninstalled release like any other object. A hook
+// would delete it first.
 func TestFC46_OnlyNewMetricProfilesWaitForTheWebhook(t *testing.T) {
 	const hook = "helm.sh/hook"
 	assert.Equal(t, "post-install", metricProfiles(t, chart.Release{})["cpu"].Annotations[hook])

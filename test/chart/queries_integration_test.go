@@ -22,36 +22,36 @@ import (
 	"example.com/platform/autoscale-operator/test/env/chart"
 )
 
-// The queries are asked after ten minutes of scrapes, one in 30 s.
+// The queries run after ten minutes of scrapes at 30 s intervals.
 const (
 	scrapes    = 20
 	scrapeTime = 30
 )
 
-// pod is one of a Deployment "web", unless that is set. It has two containers.
+// pod describes a pod with two containers.
 type pod struct {
 	name, namespace, deployment string
-	// revision is that of its ReplicaSet.
+	// revision is the ReplicaSet's name suffix.
 	revision string
 	// cores, megabytes and requests (per second) are the load of its first container; the
 	// second one uses a tenth.
 	cores, megabytes, requests float64
-	// from and to are the first and the last scrape; to is 0 where it is still there.
+	// from and to are the first and last scrape. to is 0 if the pod still exists.
 	from, to int
-	// failedAt is the scrape from which on a pod that was ready no longer is.
+	// failedAt is the scrape at which a ready pod becomes unready.
 	failedAt int
-	// unready, unscraped (by the kubelet's target and by its own) and unrequested (nothing
-	// in its resources) are what may be wrong.
+	// An unscraped pod has no kubelet or application metrics. An unrequested pod has no resource
+	// requests.
 	unready, unscraped, unrequested bool
 }
 
-// series is one in promtool's notation.
+// series is a promtool input series.
 type series struct {
 	Series string `json:"series"`
 	Values string `json:"values"`
 }
 
-// constant and counter are the values of a pod's time.
+// constant and counter return series values for the pod's lifetime.
 func (p *pod) constant(value float64) string { return p.values(value, 0) }
 func (p *pod) counter(perSecond float64) string {
 	return p.values(100, perSecond*scrapeTime)
@@ -68,8 +68,8 @@ func (p *pod) values(first, step float64) string {
 	return text
 }
 
-// series are those of kube-prometheus-stack, as it is installed: cAdvisor's by the kubelet,
-// kube-state-metrics' and those of a ServiceMonitor.
+// series returns the cAdvisor, kube-state-metrics and ServiceMonitor series that a default
+// kube-prometheus-stack collects for the pod.
 func (p *pod) series() []series {
 	labels := fmt.Sprintf(`namespace=%q, pod=%q`, p.namespace, p.name)
 	state := labels + `, uid="1", job="kube-state-metrics", instance="10.0.0.9:8080", endpoint="http"`
@@ -88,7 +88,7 @@ func (p *pod) series() []series {
 		{`kube_pod_status_ready{condition="false", ` + state + `}`, p.constant(bit[p.unready])},
 		{`kube_pod_start_time{` + state + `}`, p.constant(float64(p.from * scrapeTime))},
 		{`up{` + labels + `, job="web", instance="` + p.name + `:8080", endpoint="metrics", service="web"}`, p.constant(bit[!p.unscraped])},
-		// Another port of it, which nobody listens on.
+		// A second port without a listener.
 		{`up{` + labels + `, job="debug", instance="` + p.name + `:6060", endpoint="debug", service="debug"}`, p.constant(0)},
 	}
 	for container, share := range map[string]float64{"app": 1, "proxy": 0.1, "": 1.1} {
@@ -115,9 +115,9 @@ func (p *pod) series() []series {
 	return all
 }
 
-// twice adds the series of a second kube-state-metrics, a second Service for the kubelets, a
+// withDuplicates adds the series of a second kube-state-metrics, a second Service for the kubelets, a
 // second one for the pods, and a second Prometheus.
-func twice(all []series) []series {
+func withDuplicates(all []series) []series {
 	again := slices.Clone(all)
 	for i := range again {
 		again[i].Series = strings.NewReplacer(`instance="10.0.0.9:8080"`, `instance="10.0.0.8:8080"`, `job="kubelet"`, `job="kubelet", service="old-kubelet"`,
@@ -136,37 +136,37 @@ func TestTheQueriesOfTheMetricProfilesOnRealSeries(t *testing.T) {
 		change(&p)
 		return p
 	}
-	as := func(*pod) {}
+	unchanged := func(*pod) {}
 	starting := func(p *pod) { p.from, p.unscraped, p.unready = scrapes, true, true }
 	for name, tc := range map[string]struct {
 		pods []pod
-		// want is by profile; with "health" it is that of the freshness query.
+		// want is keyed by profile. The suffix " health" selects the freshness query.
 		want map[string]float64
 	}{
 		"running": {
-			[]pod{web("a", as), web("b", as), web("c", func(p *pod) { p.cores = 0.9 })},
+			[]pod{web("a", unchanged), web("b", unchanged), web("c", func(p *pod) { p.cores = 0.9 })},
 			map[string]float64{"cpu": 210, "cpu-cores": 2.31, "memory": 150, "memory-bytes": 1.65e9, "http-requests": 120, "cpu health": 1, "http-requests health": 1},
 		},
 		"beside others of the same names": {
 			[]pod{
-				web("a", as), web("other", func(p *pod) { p.deployment = "web-api" }), web("another", func(p *pod) { p.deployment = "we" }),
+				web("a", unchanged), web("other", func(p *pod) { p.deployment = "web-api" }), web("another", func(p *pod) { p.deployment = "we" }),
 				web("a", func(p *pod) { p.namespace = "staging"; p.cores = 5 }), web("b", func(p *pod) { p.namespace = "staging" }),
 			},
 			map[string]float64{"cpu": 60, "cpu-cores": 0.66, "memory": 50, "memory-bytes": 0.55e9, "http-requests": 40},
 		},
 		"in a rollout, with a pod that has ended and one that starts with four cores": {
 			[]pod{
-				web("old", as), web("ended", func(p *pod) { p.to = scrapes - 1 }), web("new", func(p *pod) { p.revision = "5f6b"; p.from = 14 }),
+				web("old", unchanged), web("ended", func(p *pod) { p.to = scrapes - 1 }), web("new", func(p *pod) { p.revision = "5f6b"; p.from = 14 }),
 				web("starting", func(p *pod) { p.revision = "5f6b"; p.from = 16; p.cores = 4; p.requests = 0; p.unready = true }),
 			},
 			map[string]float64{"cpu": 120, "cpu-cores": 1.32, "memory": 150, "http-requests": 80},
 		},
 		"right after a scale-up, before the new pods are measured": {
-			[]pod{web("a", as), web("b", as), web("c", starting), web("d", starting)},
+			[]pod{web("a", unchanged), web("b", unchanged), web("c", starting), web("d", starting)},
 			map[string]float64{"cpu": 120, "cpu-cores": 1.32, "memory": 100, "http-requests": 80, "cpu health": 1, "memory health": 1, "http-requests health": 1},
 		},
 		"with a node whose pods are not measured": {
-			[]pod{web("a", as), web("b", func(p *pod) { p.unscraped = true })},
+			[]pod{web("a", unchanged), web("b", func(p *pod) { p.unscraped = true })},
 			map[string]float64{"cpu": 60, "memory": 50, "http-requests": 40, "cpu health": 0.5, "memory health": 0.5, "http-requests health": 0.5},
 		},
 		"overloaded, and not ready for that": {
@@ -188,28 +188,28 @@ func TestTheQueriesOfTheMetricProfilesOnRealSeries(t *testing.T) {
 				all = append(all, tc.pods[i].series()...)
 			}
 			evaluate(t, all, tc.want)
-			t.Run("with each series twice", func(t *testing.T) { evaluate(t, twice(all), tc.want) })
+			t.Run("with each series twice", func(t *testing.T) { evaluate(t, withDuplicates(all), tc.want) })
 		})
 	}
 }
 
-// none is wanted where a query must have no answer.
+// none marks a query that must return an empty result.
 var none = math.NaN()
 
-// evaluate has Prometheus' own tool ask the queries.
+// evaluate checks the query results with promtool.
 func evaluate(t *testing.T, all []series, want map[string]float64) {
 	t.Helper()
 	type sample struct {
 		Labels string  `json:"labels"`
 		Value  float64 `json:"value"`
 	}
-	type question struct {
+	type exprTest struct {
 		Expr     string   `json:"expr"`
 		EvalTime string   `json:"eval_time"`
 		Samples  []sample `json:"exp_samples"`
 	}
 	profiles := metricProfiles(t, chart.Release{})
-	var questions []question
+	var exprTests []exprTest
 	for name, value := range want {
 		profile, health := strings.CutSuffix(name, " health")
 		template := profiles[profile].Spec.Query
@@ -218,23 +218,23 @@ func evaluate(t *testing.T, all []series, want map[string]float64) {
 		}
 		expr, err := prometheus.Render(template, prometheus.Vars{Namespace: "production", Target: "web", Parameters: map[string]string{"metric": "http_requests_total"}})
 		require.NoError(t, err)
-		q := question{Expr: "round(" + expr + ", 0.001)", EvalTime: "10m"}
+		q := exprTest{Expr: "round(" + expr + ", 0.001)", EvalTime: "10m"}
 		if !math.IsNaN(value) {
 			q.Samples = []sample{{"{}", value}}
 		}
-		questions = append(questions, q)
+		exprTests = append(exprTests, q)
 	}
 	all = slices.Clone(all)
 	slices.SortFunc(all, func(a, b series) int { return strings.Compare(a.Series, b.Series) })
 	all = slices.Compact(all) // pods share a ReplicaSet
 	file := filepath.Join(t.TempDir(), "test.json")
 	text, err := json.Marshal(map[string]any{"tests": []any{map[string]any{
-		"interval": fmt.Sprint(scrapeTime, "s"), "input_series": all, "promql_expr_test": questions,
+		"interval": fmt.Sprint(scrapeTime, "s"), "input_series": all, "promql_expr_test": exprTests,
 	}}})
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(file, text, 0o600))
 	tools, err := binaries.Build(t.Context(), os.Stderr, binaries.Promtool)
 	require.NoError(t, err)
-	said, err := exec.CommandContext(t.Context(), tools.Path(binaries.Promtool), "test", "rules", file).CombinedOutput()
-	assert.NoError(t, err, string(said))
+	output, err := exec.CommandContext(t.Context(), tools.Path(binaries.Promtool), "test", "rules", file).CombinedOutput()
+	assert.NoError(t, err, string(output))
 }

@@ -14,7 +14,7 @@ import (
 	"example.com/platform/autoscale-operator/test/env/chart"
 )
 
-// granted returns the rights of a role, each as "verb resource.group/name".
+// granted returns a role's permissions, each as "verb resource.group/name".
 func granted(t *testing.T, o *unstructured.Unstructured) []string {
 	t.Helper()
 	var role rbacv1.ClusterRole // A Role has the same rules.
@@ -37,8 +37,8 @@ func granted(t *testing.T, o *unstructured.Unstructured) []string {
 	return all
 }
 
-// No role of the operator has a wildcard, an update of Deployments, Secrets other than the
-// serving certificate's, or leases of another namespace.
+// The operator gets no wildcards, no Deployment updates, no Secrets except the serving certificate,
+// and no Leases in other namespaces.
 func TestTheOperatorHasFewRights(t *testing.T) {
 	renderSets(t, func(t *testing.T, _ string, objects []*unstructured.Unstructured) {
 		t.Helper()
@@ -46,19 +46,19 @@ func TestTheOperatorHasFewRights(t *testing.T) {
 			if o.GetKind() != "Role" && o.GetKind() != "ClusterRole" || o.GetLabels()["rbac.authorization.k8s.io/aggregate-to-edit"] != "" {
 				continue
 			}
-			for _, right := range granted(t, o) {
-				verb, resource, _ := strings.Cut(right, " ")
-				assert.NotContains(t, right, "*", o.GetName())
+			for _, permission := range granted(t, o) {
+				verb, resource, _ := strings.Cut(permission, " ")
+				assert.NotContains(t, permission, "*", o.GetName())
 				if strings.HasPrefix(resource, "deployments.") {
-					assert.Contains(t, []string{"get", "list", "watch"}, verb, right)
+					assert.Contains(t, []string{"get", "list", "watch"}, verb, permission)
 				}
 				if strings.HasPrefix(resource, "secrets.") {
-					assert.Equal(t, "Role", o.GetKind(), right)
-					assert.Equal(t, "get", verb, right)
-					assert.Contains(t, resource, "/", "it is bound to a name")
+					assert.Equal(t, "Role", o.GetKind(), permission)
+					assert.Equal(t, "get", verb, permission)
+					assert.Contains(t, resource, "/", "access is limited by resourceNames")
 				}
 				if strings.HasPrefix(resource, "leases.") {
-					assert.Equal(t, "Role", o.GetKind(), right)
+					assert.Equal(t, "Role", o.GetKind(), permission)
 					assert.Equal(t, chart.Namespace, o.GetNamespace())
 				}
 			}
@@ -71,15 +71,15 @@ func TestWithWatchNamespacesRightsEndThere(t *testing.T) {
 	objects := render(t, "watchNamespaces={shop,production}")
 	cluster, namespaced := granted(t, find(t, objects, "ClusterRole", chart.Name)), granted(t, find(t, objects, "ClusterRole", chart.Name+"-namespaced"))
 
-	assert.ElementsMatch(t, all, slices.Concat(cluster, namespaced), "each right is in one of the two roles")
-	for _, right := range cluster {
-		_, resource, _ := strings.Cut(right, " ")
+	assert.ElementsMatch(t, all, slices.Concat(cluster, namespaced), "each permission is in exactly one of the two roles")
+	for _, permission := range cluster {
+		_, resource, _ := strings.Cut(permission, " ")
 		resource, _, _ = strings.Cut(resource, "/")
 		assert.Contains(t, []string{
 			"namespaces.", "metricprofiles.autoscale.example.com", "customresourcedefinitions.apiextensions.k8s.io",
 			"validatingwebhookconfigurations.admissionregistration.k8s.io", "mutatingwebhookconfigurations.admissionregistration.k8s.io",
 			"tokenreviews.authentication.k8s.io", "subjectaccessreviews.authorization.k8s.io",
-		}, resource, right)
+		}, resource, permission)
 	}
 	for _, b := range ofKind[rbacv1.ClusterRoleBinding](t, objects, "ClusterRoleBinding") {
 		assert.NotEqual(t, chart.Name+"-namespaced", b.RoleRef.Name)
@@ -94,15 +94,15 @@ func TestWithWatchNamespacesRightsEndThere(t *testing.T) {
 }
 
 func TestRightsFollowTheConfiguration(t *testing.T) {
-	rights := func(settings ...string) string {
+	permissions := func(settings ...string) string {
 		return strings.Join(granted(t, find(t, render(t, settings...), "ClusterRole", chart.Name)), "\n")
 	}
 	const manager = "config.managers[0].group=example.com,config.managers[0].version=v1,config.managers[0].resource=scalers,config.managers[0].kind=Scaler,config.managers[0].targets=[]"
-	assert.Contains(t, rights(), "watch scaledobjects.keda.sh")
-	assert.NotContains(t, rights("config.managers=null"), "keda.sh")
-	assert.Contains(t, rights(manager), "watch scalers.example.com")
-	assert.NotContains(t, rights(manager), "keda.sh")
+	assert.Contains(t, permissions(), "watch scaledobjects.keda.sh")
+	assert.NotContains(t, permissions("config.managers=null"), "keda.sh")
+	assert.Contains(t, permissions(manager), "watch scalers.example.com")
+	assert.NotContains(t, permissions(manager), "keda.sh")
 
-	assert.NotContains(t, rights("metrics.secure=false"), "reviews")
-	assert.Contains(t, rights("metrics.secure=false", "config.claims.requirePermission=true"), "create subjectaccessreviews.authorization.k8s.io")
+	assert.NotContains(t, permissions("metrics.secure=false"), "reviews")
+	assert.Contains(t, permissions("metrics.secure=false", "config.claims.requirePermission=true"), "create subjectaccessreviews.authorization.k8s.io")
 }

@@ -29,7 +29,7 @@ func readSchema(t *testing.T) schema {
 	return s
 }
 
-// at is the part for a key or an index of this part; nil where there is none.
+// at returns the subschema for a key or index, or nil.
 func (s schema) at(root schema, step string) schema {
 	s = s.resolve(root)
 	if _, err := strconv.Atoi(step); err == nil && s["items"] != nil {
@@ -56,7 +56,7 @@ func (s schema) resolve(root schema) schema {
 	return root["definitions"].(map[string]any)[strings.TrimPrefix(ref, "#/definitions/")].(map[string]any)
 }
 
-// leaves are the paths of all values that are no maps or lists, or empty ones.
+// leaves returns the paths of all scalars, empty maps and empty lists.
 func leaves(value any, path []string) [][]string {
 	var found [][]string
 	switch v := value.(type) {
@@ -75,28 +75,28 @@ func leaves(value any, path []string) [][]string {
 	return found
 }
 
-// with is a copy of the values in which one differs.
-func with(value any, path []string, change func(any) any) any {
+// withChange returns a copy of the values with the one at path changed.
+func withChange(value any, path []string, change func(any) any) any {
 	if len(path) == 0 {
 		return change(value)
 	}
 	switch v := value.(type) {
 	case map[string]any:
 		v = maps.Clone(v)
-		v[path[0]] = with(v[path[0]], path[1:], change)
+		v[path[0]] = withChange(v[path[0]], path[1:], change)
 		return v
 	case []any:
 		v = slices.Clone(v)
 		i, _ := strconv.Atoi(path[0])
-		v[i] = with(v[i], path[1:], change)
+		v[i] = withChange(v[i], path[1:], change)
 		return v
 	}
 	return value
 }
 
-// another is a value of the same type, one of the schema's where those are listed. In the
-// place of an empty list it is the default.
-func another(value, byDefault any, s schema) any {
+// differentValue returns another value of the same type, from the schema's enum if it has one. For
+// an empty list it returns the default.
+func differentValue(value, defaultValue any, s schema) any {
 	if listed, ok := s["enum"].([]any); ok {
 		for _, other := range listed {
 			if _, isText := other.(string); isText && other != value {
@@ -115,10 +115,10 @@ func another(value, byDefault any, s schema) any {
 		}
 		return v + "changed"
 	}
-	return byDefault
+	return defaultValue
 }
 
-// get is the value at a path, or nil.
+// get returns the value at a path, or nil.
 func get(value any, path []string) any {
 	for _, step := range path {
 		switch v := value.(type) {
@@ -131,18 +131,17 @@ func get(value any, path []string) any {
 	return value
 }
 
-// TestEveryValueReachesATemplate changes each value by itself and wants another result,
-// which may be that it does not go with the others.
+// Changing any single value must change the output or make the chart reject the combination.
 func TestEveryValueReachesATemplate(t *testing.T) {
 	root := readSchema(t)
 	defaults := readValues(t, filepath.Join(chartDir, "values.yaml"))
-	// render returns all manifests, or the refusal.
+	// render returns all manifests, or the chart's error message.
 	render := func(t *testing.T, values any) string {
 		t.Helper()
-		// The values need not be useful together.
+		// The changed values need not satisfy the schema.
 		files, err := chart.Files(&chart.Release{SkipSchemaValidation: true}, values.(map[string]any))
 		if err != nil {
-			require.ErrorContains(t, err, "execution error at", "a template failed without a refusal")
+			require.ErrorContains(t, err, "execution error at", "unexpected template error")
 			return "refused: " + err.Error()
 		}
 		return fmt.Sprint(files)
@@ -150,7 +149,7 @@ func TestEveryValueReachesATemplate(t *testing.T) {
 	for set, values := range valueSets(t) {
 		small := any(values)
 		if set != "default" {
-			small = with(values, []string{"crds"}, func(any) any { return map[string]any{"enabled": false} })
+			small = withChange(values, []string{"crds"}, func(any) any { return map[string]any{"enabled": false} })
 		}
 		before := render(t, small)
 		require.NotContains(t, before, "refused: ")
@@ -165,8 +164,8 @@ func TestEveryValueReachesATemplate(t *testing.T) {
 				if leaf[0] == "crds" {
 					before, small = render(t, values), any(values)
 				}
-				after := render(t, with(small, leaf, func(value any) any { return another(value, get(defaults, leaf), s.resolve(root)) }))
-				assert.False(t, before == after, "nothing depends on it") // NotEqual would print both.
+				after := render(t, withChange(small, leaf, func(value any) any { return differentValue(value, get(defaults, leaf), s.resolve(root)) }))
+				assert.False(t, before == after, "no template uses this value") // NotEqual would print both.
 				if strings.HasPrefix(after, "refused: ") {
 					assert.Contains(t, after, leaf[0])
 				}
@@ -175,13 +174,12 @@ func TestEveryValueReachesATemplate(t *testing.T) {
 	}
 }
 
-// The sets together must have all that the schema has, or the test above would not see
-// a value that reaches no template.
+// The value sets must cover the schema, or TestEveryValueReachesATemplate would miss unused values.
 func TestTheValueSetsHaveEveryValueOfTheSchema(t *testing.T) {
 	root := readSchema(t)
 	seen := map[string]bool{}
-	// What a definition describes need be seen once, wherever it is used.
-	below := func(s schema, path string) string {
+	// A shared definition only needs to be covered once.
+	canonicalPath := func(s schema, path string) string {
 		if ref, ok := s["$ref"].(string); ok {
 			return ref
 		}
@@ -190,31 +188,31 @@ func TestTheValueSetsHaveEveryValueOfTheSchema(t *testing.T) {
 		}
 		return path
 	}
-	var look func(value any, s schema, path string)
-	look = func(value any, s schema, path string) {
+	var walk func(value any, s schema, path string)
+	walk = func(value any, s schema, path string) {
 		seen[path] = true
-		path = below(s, path)
+		path = canonicalPath(s, path)
 		switch v := value.(type) {
 		case map[string]any:
 			for key, nested := range v {
-				look(nested, s.at(root, key), path+"."+key)
+				walk(nested, s.at(root, key), path+"."+key)
 			}
 		case []any:
 			for _, nested := range v {
-				look(nested, s.at(root, "0"), path+"[]")
+				walk(nested, s.at(root, "0"), path+"[]")
 			}
 		}
 	}
 	for _, values := range valueSets(t) {
-		look(values, root, "")
+		walk(values, root, "")
 	}
 	var want func(s schema, path string)
 	want = func(s schema, path string) {
-		if path == ".global" || path == ".enabled" { // for charts above this one
+		if path == ".global" || path == ".enabled" { // set by parent charts
 			return
 		}
 		assert.True(t, seen[path], "no value set has %s", path)
-		path = below(s, path)
+		path = canonicalPath(s, path)
 		s = s.resolve(root)
 		if properties, ok := s["properties"].(map[string]any); ok {
 			for key := range properties {
@@ -228,29 +226,29 @@ func TestTheValueSetsHaveEveryValueOfTheSchema(t *testing.T) {
 	want(root, "")
 }
 
-// Every object that the schema describes refuses a key that it does not list.
+// Every object in the schema rejects unknown keys.
 func TestATypingMistakeIsRefusedWhereverItIs(t *testing.T) {
 	root := readSchema(t)
-	var look func(part any, path string)
-	look = func(part any, path string) {
+	var walk func(part any, path string)
+	walk = func(part any, path string) {
 		switch p := part.(type) {
 		case map[string]any:
-			if p["type"] == "object" && path != ".properties.global" { // that is for charts above this one
+			if p["type"] == "object" && path != ".properties.global" { // global is set by parent charts
 				assert.Contains(t, p, "additionalProperties", path)
 				if _, listed := p["properties"]; listed {
 					assert.Equal(t, false, p["additionalProperties"], path)
 				}
 			}
 			for key, nested := range p {
-				look(nested, path+"."+key)
+				walk(nested, path+"."+key)
 			}
 		case []any:
 			for i, nested := range p {
-				look(nested, fmt.Sprintf("%s[%d]", path, i))
+				walk(nested, fmt.Sprintf("%s[%d]", path, i))
 			}
 		}
 	}
-	look(map[string]any(root), "")
+	walk(map[string]any(root), "")
 
 	for value, want := range map[string]string{
 		"replicas=3":                                "replicas",
@@ -323,7 +321,7 @@ func TestValuesThatCannotBeMeantAreRefused(t *testing.T) {
 	}
 }
 
-// What looks like the values above and is meant.
+// These valid values resemble the invalid ones above.
 func TestValuesThatAreMeantAreTaken(t *testing.T) {
 	const endpoint = "config.endpoints[0].name=a,config.endpoints[0].url=http://b,config.endpoints[0]."
 	for name, value := range map[string]string{

@@ -20,17 +20,16 @@ func read(t *testing.T, path string) *apiextensionsv1.CustomResourceDefinition {
 	return crd
 }
 
-// The gate. Within a version a field may come, and a bound may be wider; what takes
-// something away needs a new version of the API. docs/release.md says when the copies are
-// made anew.
+// An API version may gain fields and widen bounds. Breaking changes need a new version. See
+// docs/release.md for when to refresh the released CRDs.
 func TestFC44_TheCRDsBreakNothingOfTheLastRelease(t *testing.T) {
 	released, err := filepath.Glob(filepath.Join("..", "testdata", "released-crds", "*.yaml"))
 	require.NoError(t, err)
 	require.NotEmpty(t, released)
 	for _, path := range released {
-		old, now := read(t, path), read(t, filepath.Join("..", "..", "..", "config", "crd", filepath.Base(path)))
+		old, updated := read(t, path), read(t, filepath.Join("..", "..", "..", "config", "crd", filepath.Base(path)))
 
-		assert.Empty(t, Broken(old, now), filepath.Base(path))
+		assert.Empty(t, Broken(old, updated), filepath.Base(path))
 	}
 }
 
@@ -129,11 +128,11 @@ func TestWhatBreaks(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			old, _ := parse(t)
-			now, s := parse(t)
-			tc.change(now, s)
-			now.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"] = *s
+			updated, s := parse(t)
+			tc.change(updated, s)
+			updated.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"] = *s
 
-			found := Broken(old, now)
+			found := Broken(old, updated)
 
 			require.Len(t, found, 1)
 			assert.Contains(t, found[0], tc.want)
@@ -143,7 +142,7 @@ func TestWhatBreaks(t *testing.T) {
 
 func TestWhatBreaksNothing(t *testing.T) {
 	old, _ := parse(t)
-	now, spec := parse(t)
+	updated, spec := parse(t)
 	spec.Properties["new"] = apiextensionsv1.JSONSchemaProps{Type: "string"}
 	spec.XValidations = nil
 	minimum := spec.Properties["min"]
@@ -152,9 +151,9 @@ func TestWhatBreaksNothing(t *testing.T) {
 	policy := spec.Properties["policy"]
 	policy.Enum = append(policy.Enum, apiextensionsv1.JSON{Raw: []byte(`"C"`)})
 	spec.Properties["policy"] = policy
-	now.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"] = *spec
-	now.Spec.Versions[0].Storage = false
-	now.Spec.Versions = append(now.Spec.Versions, apiextensionsv1.CustomResourceDefinitionVersion{Name: "v2", Served: true, Storage: true})
+	updated.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"] = *spec
+	updated.Spec.Versions[0].Storage = false
+	updated.Spec.Versions = append(updated.Spec.Versions, apiextensionsv1.CustomResourceDefinitionVersion{Name: "v2", Served: true, Storage: true})
 
-	assert.Empty(t, Broken(old, now))
+	assert.Empty(t, Broken(old, updated))
 }

@@ -118,7 +118,7 @@ func describeKeys(rows *strings.Builder, schema map[string]any, section *yamlv3.
 		if meaning == "" {
 			continue
 		}
-		// Draft 7 ignores what is beside a $ref.
+		// Draft 7 ignores the siblings of a $ref.
 		if ref, ok := property["$ref"]; ok {
 			delete(property, "$ref")
 			property["allOf"] = []any{map[string]any{"$ref": ref}}
@@ -128,7 +128,7 @@ func describeKeys(rows *strings.Builder, schema map[string]any, section *yamlv3.
 	return nil
 }
 
-// defaultOf is a default as the table shows it.
+// defaultOf formats a default value for the table.
 func defaultOf(value *yamlv3.Node) string {
 	var v any
 	err := value.Decode(&v)
@@ -142,7 +142,7 @@ func defaultOf(value *yamlv3.Node) string {
 	return "`" + strings.ReplaceAll(string(text), "|", `\|`) + "`"
 }
 
-// closeObjects refuses keys that an object of the schema does not list.
+// closeObjects sets additionalProperties to false on objects that list their properties.
 func closeObjects(schema any) {
 	switch s := schema.(type) {
 	case map[string]any:
