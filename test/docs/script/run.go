@@ -13,20 +13,19 @@ import (
 	"time"
 )
 
-// giveUp is when a block of commands counts as one that hangs.
-const giveUp = 3 * time.Minute
+const blockTimeout = 3 * time.Minute
 
-// Reader types what a document says.
+// Reader runs the commands in a document.
 type Reader struct {
-	// Dir is where the commands are typed and the files are.
+	// Dir is the working directory for commands and files.
 	Dir string
-	// Env is the commands' environment; kubectl is found and configured by it.
+	// Env is the commands' environment, including PATH and KUBECONFIG.
 	Env []string
-	// Log shows the commands and what they print.
+	// Log receives the commands and their output.
 	Log io.Writer
 }
 
-// Follow goes through a document from its beginning to its end.
+// Follow writes a document's files and runs its commands in order.
 func (r *Reader) Follow(ctx context.Context, path string) error {
 	blocks, err := Read(path)
 	if err != nil {
@@ -52,7 +51,7 @@ func (r *Reader) Follow(ctx context.Context, path string) error {
 	return nil
 }
 
-// Files writes the files of a document that another one uses.
+// Files writes a document's files without running its commands.
 func (r *Reader) Files(path string) error {
 	blocks, err := Read(path)
 	for i := range blocks {
@@ -61,7 +60,7 @@ func (r *Reader) Files(path string) error {
 	return err
 }
 
-// prepare writes the file that a block is, and applies what is given.
+// prepare writes the block's file and applies it if the block is marked "given".
 func (r *Reader) prepare(ctx context.Context, b *Block) error {
 	if err := r.write(b); err != nil || !b.Is(Given) {
 		return err
@@ -89,22 +88,21 @@ func (r *Reader) follow(ctx context.Context, b *Block, expected string) error {
 	var exit *exec.ExitError
 	switch {
 	case err != nil && (!b.Is(Refused) || !errors.As(err, &exit)):
-		return fmt.Errorf("%w, having printed:\n%s", err, printed)
+		return fmt.Errorf("%w, output:\n%s", err, printed)
 	case err == nil && b.Is(Refused):
 		return fmt.Errorf("it is to be refused, and was not, having printed:\n%s", printed)
 	}
-	return missing(expected, printed)
+	return checkOutput(expected, printed)
 }
 
-// Type runs commands as in a terminal, and ends at the first that fails. It gives what
-// they print.
+// Type runs commands in bash, stops at the first failure and returns the combined output.
 func (r *Reader) Type(ctx context.Context, commands string) (string, error) {
-	ctx, cancel := context.WithTimeoutCause(ctx, giveUp, errors.New("it takes too long"))
+	ctx, cancel := context.WithTimeoutCause(ctx, blockTimeout, errors.New("timed out"))
 	defer cancel()
 	fmt.Fprintf(r.Log, "$ %s\n", strings.TrimSpace(commands))
 	command := exec.CommandContext(ctx, "bash", "-o", "errexit", "-o", "nounset", "-o", "pipefail", "-c", commands)
 	command.Dir, command.Env = r.Dir, r.Env
-	// What the shell has started may hold its output for longer than it lives.
+	// Child processes may keep the output pipe open after the shell exits.
 	command.WaitDelay = time.Second
 	printed, err := command.CombinedOutput()
 	_, _ = io.Copy(r.Log, bytes.NewReader(printed))
@@ -114,9 +112,9 @@ func (r *Reader) Type(ctx context.Context, commands string) (string, error) {
 	return string(printed), err
 }
 
-// missing says which line is not in what was printed. Lines are broken and columns
-// aligned as it suits a page, so that white space counts as one blank.
-func missing(expected, printed string) error {
+// checkOutput returns an error for the first expected line that was not printed. It collapses
+// whitespace because documents rewrap lines and realign columns.
+func checkOutput(expected, printed string) error {
 	all := strings.Join(strings.Fields(printed), " ")
 	for line := range strings.Lines(expected) {
 		for part := range strings.SplitSeq(line, "…") {

@@ -1,16 +1,15 @@
-// Package script reads what a document tells its reader to type, and types it.
+// Package script runs the commands in a Markdown document.
 //
-// Of the fenced blocks of a document
+// It interprets fenced blocks as follows:
 //
-//   - "sh" is run and must succeed; "sh refused" must fail; "sh elsewhere" is for what
-//     the test at hand has not got, such as nodes, and is left out;
-//   - "text" after one of these is in what that printed, line by line; a line with "…"
-//     stands for anything;
-//   - "yaml" whose first line is a comment that holds nothing but a file's name is
-//     that file, which the commands may use; with "given" it is in the cluster before
-//     the reader begins.
+//   - "sh" must succeed and "sh refused" must fail. "sh elsewhere" is skipped because it
+//     needs something the test lacks, such as nodes.
+//   - "text" after a shell block lists lines that its output must contain. "…" matches
+//     any text.
+//   - "yaml" that starts with a file name comment is written to that file. "yaml given"
+//     is also applied before any command runs.
 //
-// What is indented by four spaces is shown only.
+// Indented code blocks are ignored.
 package script
 
 import (
@@ -21,40 +20,39 @@ import (
 	"strings"
 )
 
-// The languages of blocks that mean something here.
+// Supported block languages.
 const (
 	Shell = "sh"
 	Text  = "text"
 	YAML  = "yaml"
 )
 
-// What a block may have beside its language.
+// Flags that may follow the language.
 const (
-	// Refused commands fail.
+	// Refused marks commands that must fail.
 	Refused = "refused"
-	// Elsewhere is where the commands can be run.
+	// Elsewhere marks commands that the test skips.
 	Elsewhere = "elsewhere"
-	// Given objects are there before the reader begins.
+	// Given marks objects to apply before any command runs.
 	Given = "given"
 )
 
 // Block is one fenced block.
 type Block struct {
-	// Line is where it begins in the document.
+	// Line is the line number of the opening fence.
 	Line int
 	// Language is the first word of its info string, Flags the others.
 	Language string
 	Flags    []string
-	// Text is its content.
-	Text string
+	Text     string
 }
 
-// Is says whether a block has a flag.
+// Is reports whether the block has a flag.
 func (b *Block) Is(flag string) bool { return slices.Contains(b.Flags, flag) }
 
 var fileName = regexp.MustCompile(`^# ([A-Za-z0-9._/-]+\.ya?ml)$`)
 
-// File is the name of the file that a block is, or empty.
+// File returns the file name in a YAML block's leading comment, or "".
 func (b *Block) File() string {
 	first, _, _ := strings.Cut(b.Text, "\n")
 	if m := fileName.FindStringSubmatch(first); m != nil && b.Language == YAML {
@@ -65,7 +63,7 @@ func (b *Block) File() string {
 
 const fence = "```"
 
-// Read gives the blocks of a document.
+// Read returns the fenced blocks of a document.
 func Read(path string) ([]Block, error) {
 	document, err := os.ReadFile(path)
 	if err != nil {

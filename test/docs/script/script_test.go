@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// follow has a reader follow a document, and gives what the log shows.
+// follow runs a document and returns the log.
 func follow(t *testing.T, document string) (string, error) {
 	t.Helper()
 	dir := t.TempDir()
@@ -37,7 +37,7 @@ func TestWhatIsForElsewhereIsNotTyped(t *testing.T) {
 }
 
 func TestADocumentThatIsNotTrueFailsWithItsLine(t *testing.T) {
-	for name, tc := range map[string]struct{ document, says string }{
+	for name, tc := range map[string]struct{ document, want string }{
 		"a command that fails":           {"\n```sh\nfalse | cat\n```\n", "document.md:2: exit status 1"},
 		"a refusal that does not come":   {"```sh refused\ntrue\n```\n", "document.md:1: it is to be refused, and was not"},
 		"another message":                {"```sh\necho one\n```\n\n```text\ntwo\n```\n", `"two" is not in what was printed`},
@@ -49,7 +49,7 @@ func TestADocumentThatIsNotTrueFailsWithItsLine(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := follow(t, tc.document)
-			assert.ErrorContains(t, err, tc.says)
+			assert.ErrorContains(t, err, tc.want)
 		})
 	}
 }
