@@ -1,6 +1,5 @@
-// The demo shows what the operator does. It has two halves, because a new machine compiles
-// for minutes: this one needs no cluster and few packages, so it has something to show
-// soon. It then becomes the other one, test/demo/live.
+// Command demo shows what the operator does. A first build takes minutes, so this half needs no
+// cluster and few packages and shows results early. It then execs test/demo/live.
 package main
 
 import (
@@ -69,7 +68,7 @@ func replay(ctx context.Context) error {
 // validate finds a conflict in manifests.
 func validate(ctx context.Context) error {
 	console.Title("Two manifests that would fight over one replica count, found without a cluster")
-	// The programs of the other half are built together with this one.
+	// Build the binaries for the live half in the same step.
 	if _, err := binaries.Checkout(ctx, os.Stdout, "./cmd/kubectl-autoscaler", "./cmd/manager", "./test/demo/live"); err != nil {
 		return err
 	}

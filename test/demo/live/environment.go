@@ -19,8 +19,8 @@ import (
 )
 
 const (
-	// dir holds all state. It is the cluster's directory: the cluster removes it, and ends
-	// what a killed demo left there.
+	// dir holds all state. The cluster removes it on stop and kills any processes left there by an
+	// earlier run.
 	dir = "bin/demo-run"
 	// loadFile holds the number of requests that the service is working on.
 	loadFile = dir + "/load"
@@ -36,8 +36,8 @@ type environment struct {
 	operator   *process.Process
 }
 
-// start builds the cluster's programs that are not there and starts one part after the other. After an error, stop
-// ends those that run.
+// start builds any missing binaries and starts the components in order. After an error, call stop to
+// clean up.
 func (e *environment) start(ctx context.Context) (err error) {
 	options := cluster.Options{Dir: dir, Nodes: &cluster.Nodes{Count: 1, ReadyDelay: time.Second}}
 	if e.tools, err = binaries.Build(ctx, os.Stdout, append(options.Tools(), binaries.Kubectl, binaries.Prometheus)...); err != nil {
@@ -130,7 +130,7 @@ func (e *environment) startOperator(ctx context.Context, prometheus string, webh
 	return err
 }
 
-// stop ends all parts and removes their files.
+// stop stops all components and removes their files.
 func (e *environment) stop() error {
 	var errs []error
 	for _, p := range []*process.Process{e.operator, e.prometheus} {
@@ -147,7 +147,7 @@ func (e *environment) stop() error {
 	return errors.Join(errs...)
 }
 
-// keepLogs copies the logs to a folder that stop does not remove.
+// keepLogs moves the logs to a directory that stop does not remove.
 func keepLogs(to string) error {
 	logs, err := filepath.Glob(filepath.Join(dir, "*.log"))
 	if err != nil {

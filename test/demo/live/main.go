@@ -24,21 +24,21 @@ import (
 const keepEnv = "DEMO_KEEP"
 
 func main() {
-	klog.SetLogger(logr.Discard()) // client-go's
+	klog.SetLogger(logr.Discard()) // silence client-go
 	ctrllog.SetLogger(logr.Discard())
-	signal.Ignore(syscall.SIGPIPE) // a closed output does not keep the demo from cleaning up
+	signal.Ignore(syscall.SIGPIPE) // clean up even if stdout is closed
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	defer stop()
-	begun := time.Now()
+	started := time.Now()
 	d := &demo{}
 	err := d.play(ctx)
 	interrupted := ctx.Err() != nil
 	if err != nil && !interrupted {
-		err = d.explain(err)
+		err = d.addDiagnostics(err)
 		console.Failed(err)
 	}
 	if os.Getenv(keepEnv) == "1" && d.operator != nil && !interrupted {
-		d.stay(ctx)
+		d.waitForInterrupt(ctx)
 	}
 	if stopErr := d.stop(); stopErr != nil {
 		console.Failed(fmt.Errorf("cleaning up: %w", stopErr))
@@ -51,14 +51,14 @@ func main() {
 	case err != nil:
 		os.Exit(1)
 	}
-	console.Say("", fmt.Sprintf("All of this was verified, in %.0f s. Everything was stopped and removed.", time.Since(begun).Seconds()))
+	console.Say("", fmt.Sprintf("All of this was verified, in %.0f s. Everything was stopped and removed.", time.Since(started).Seconds()))
 }
 
 func (d *demo) play(ctx context.Context) error {
 	if err := d.start(ctx); err != nil {
 		return err
 	}
-	// The commands that are shown work as they stand.
+	// Set up the environment so that the printed commands run verbatim.
 	path := filepath.Dir(d.tools.Path(binaries.Kubectl)) + string(filepath.ListSeparator) + os.Getenv("PATH")
 	err := errors.Join(os.Setenv("PATH", path), os.Setenv("KUBECONFIG", d.cluster.Kubeconfig()), os.Setenv("KUBERC", "off"),
 		os.Setenv("KUBECACHEDIR", filepath.Join(dir, "kubectl-cache")))
@@ -82,8 +82,8 @@ func (d *demo) play(ctx context.Context) error {
 	return nil
 }
 
-// explain keeps the logs, and adds to an error where they are, and which part has ended.
-func (d *demo) explain(err error) error {
+// addDiagnostics saves the logs and adds their path and any component failures to err.
+func (d *demo) addDiagnostics(err error) error {
 	if d.cluster == nil {
 		return err
 	}
@@ -95,8 +95,7 @@ func (d *demo) explain(err error) error {
 	return errors.Join(ended, err, keepLogs(logs), errors.New("logs:     "+logs))
 }
 
-// stay keeps everything up until the demo is interrupted.
-func (d *demo) stay(ctx context.Context) {
+func (d *demo) waitForInterrupt(ctx context.Context) {
 	console.Say("", keepEnv+"=1: everything stays up until Ctrl-C. In another terminal:", "",
 		"export KUBECONFIG="+d.cluster.Kubeconfig()+" PATH="+filepath.Dir(d.tools.Path(binaries.Kubectl))+":$PATH",
 		"kubectl get autoscaler,scalebinding,deployment",

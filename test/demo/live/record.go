@@ -15,7 +15,7 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// change is a value that the service's spec.replicas took.
+// change is an observed value of the service's spec.replicas.
 type change struct {
 	at       time.Time
 	replicas int32
@@ -23,7 +23,7 @@ type change struct {
 	manager string
 }
 
-// record holds all changes of the service's replica count. A watch misses none.
+// record collects every change of the service's replica count from a watch.
 type record struct {
 	mu      sync.Mutex
 	changes []change
@@ -83,9 +83,9 @@ func (r *record) all() ([]change, error) {
 	return slices.Clone(r.changes), nil
 }
 
-// await returns the change to a count, which may reach the record later than kubectl. No
-// count may be above maxReplicas, or below the one before it while there was load.
-func (r *record) await(ctx context.Context, want int32, calm time.Time) (change, error) {
+// await waits for the watch, which may lag behind kubectl, to see a count. It fails if any count
+// exceeded maxReplicas or decreased under load.
+func (r *record) await(ctx context.Context, want int32, loadDroppedAt time.Time) (change, error) {
 	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
 	defer cancel()
 	for {
@@ -95,7 +95,7 @@ func (r *record) await(ctx context.Context, want int32, calm time.Time) (change,
 		}
 		last := change{}
 		for _, c := range changes {
-			if c.replicas > maxReplicas || c.replicas < last.replicas && (calm.IsZero() || c.at.Before(calm)) {
+			if c.replicas > maxReplicas || c.replicas < last.replicas && (loadDroppedAt.IsZero() || c.at.Before(loadDroppedAt)) {
 				return c, fmt.Errorf("\nexpected: no scale-down under load, and never more than %d replicas\nseen:     %s\nafter:    %s", maxReplicas, c, last)
 			}
 			last = c

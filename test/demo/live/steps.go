@@ -26,12 +26,10 @@ const (
 	window      = 10 * time.Second
 )
 
-// demo is a run of the demo in its environment.
 type demo struct {
 	environment
-	record *record
-	// calm is when the load ended.
-	calm time.Time
+	record        *record
+	loadDroppedAt time.Time
 }
 
 // action does or checks one thing.
@@ -86,7 +84,7 @@ var steps = []step{
 		outage,
 		replicas(maxReplicas, "all 12 replicas were kept"),
 	}},
-	{"The load is gone. The count follows when the scale-down window has passed", []action{shrink}},
+	{"The load is gone. The count follows when the scale-down window has passed", []action{scaleDown}},
 	{"Who wrote the replica count", []action{history}},
 }
 
@@ -97,8 +95,8 @@ func run(command string) action {
 	}
 }
 
-// refused runs a command that must be refused. What refuses it may learn of the step before
-// a moment late, so a dry run asks first, until it is refused.
+// refused runs a command that must be rejected. Admission may lag behind the previous step, so it
+// first retries a dry run until that fails.
 func refused(command, text string) action {
 	return func(ctx context.Context, _ *demo) error {
 		for deadline := time.Now().Add(30 * time.Second); time.Now().Before(deadline); {
@@ -124,7 +122,7 @@ func load(requests int) action {
 // replicas waits until the record has a count, and checks all counts before it.
 func replicas(want int32, verified string) action {
 	return func(ctx context.Context, d *demo) error {
-		if _, err := d.record.await(ctx, want, d.calm); err != nil {
+		if _, err := d.record.await(ctx, want, d.loadDroppedAt); err != nil {
 			return err
 		}
 		console.Verified("%s", verified)
@@ -132,8 +130,8 @@ func replicas(want int32, verified string) action {
 	}
 }
 
-// outage stops Prometheus for longer than the scale-down window. The operator asks again
-// after 5, 10 and 20 s, so an outage that is not much longer ends soon.
+// outage stops Prometheus for just longer than the scale-down window. The operator retries after 5,
+// 10 and 20 s, so a short outage keeps recovery quick.
 func outage(ctx context.Context, d *demo) error {
 	if err := d.prometheus.Stop(); err != nil {
 		return err
@@ -158,21 +156,21 @@ func outage(ctx context.Context, d *demo) error {
 	return err
 }
 
-// shrink ends the load.
-func shrink(ctx context.Context, d *demo) error {
-	d.calm = time.Now()
+// scaleDown drops the load and checks that the scale-down waits for the window.
+func scaleDown(ctx context.Context, d *demo) error {
+	d.loadDroppedAt = time.Now()
 	if err := setLoad(10); err != nil {
 		return err
 	}
 	if _, err := console.Run(ctx, "kubectl wait deployment/order-service --for=jsonpath='{.spec.replicas}'=2 --timeout=60s"); err != nil {
 		return err
 	}
-	down, err := d.record.await(ctx, 2, d.calm)
+	down, err := d.record.await(ctx, 2, d.loadDroppedAt)
 	if err != nil {
 		return err
 	}
-	// The last look at the old load was up to a poll interval before its end.
-	waited := down.at.Sub(d.calm)
+	// The last high sample may be up to one poll interval older than the drop.
+	waited := down.at.Sub(d.loadDroppedAt)
 	if least := window - poll - time.Second; waited < least {
 		return fmt.Errorf("\nexpected: no scale-down within %s\nseen:     %s", least, down)
 	}
