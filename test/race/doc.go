@@ -1,11 +1,9 @@
-// Package race proves that one AutoScaler at a time owns a Deployment's replica
-// count, whatever goes wrong: two real operators behind one webhook address, a real
-// API server, requests that fail, stall or lose their answers, and operators that
-// are killed in the middle of a claim.
+// Package race checks that only one AutoScaler at a time owns a Deployment's replica count. It runs
+// two real operators behind one webhook address against a real API server, makes requests fail, stall
+// or lose their responses, and kills operators in the middle of a claim.
 //
-// Every round is one race over fresh Deployments. What the clients asked and were
-// told, what the operators read and wrote (as seen by the proxies between them and
-// the API server), and what an independent watch saw is put into one history per
-// Deployment. The history must be linearizable as a lock with epochs (model_test.go),
-// and must pass checks that need no search (invariants_test.go).
+// Each round is one race over new Deployments. Client requests, operator requests (recorded by
+// proxies) and events from an independent watch are merged into one history per Deployment. The
+// history must be linearizable as a lock with epochs (model_test.go) and must satisfy the invariants
+// in invariants_test.go.
 package race

@@ -39,11 +39,11 @@ import (
 const (
 	// profileName is the MetricProfile of all AutoScalers here.
 	profileName = "race"
-	// demand is what it answers; a targetPerReplica of demand/(n-½) makes n.
+	// demand is the metric value. A targetPerReplica of demand/(n-½) yields n replicas.
 	demand = 1000
-	// killEvery is the least time between two kills: a leader that is killed must be
-	// replaced (its lease lasts 25 s) and get something done before the next one goes.
-	killEvery = 40 * time.Second
+	// minKillInterval leaves time for a killed leader's lease (25 s) to expire and for the next leader to
+	// make progress.
+	minKillInterval = 40 * time.Second
 )
 
 // testEnv is one control plane with two operators, each behind a proxy.
@@ -57,22 +57,22 @@ type testEnv struct {
 	forwarder    *forwarder
 	operators    [2]*operator
 
-	// mu guards which operator may be killed.
+	// mu guards the kill and restart state.
 	mu       sync.Mutex
 	killed   time.Time
 	stopping bool
 	watchers sync.WaitGroup
 
-	// count counts what clients were told.
+	// count records the outcome of a client request.
 	count func(outcome)
 }
 
-// operator is the real program, started again whenever it was killed.
+// operator is a real operator process that is restarted when it exits.
 type operator struct {
 	index int
 	spec  process.Spec
-	// The rest is guarded by testEnv.mu. It is ready unless it was killed or ended by
-	// itself; it ends when its lease cannot be renewed.
+	// testEnv.mu guards the fields below. ready is false after the process is killed or exits, which it
+	// does when it cannot renew its lease.
 	process     *process.Process
 	ready       bool
 	starts      int
@@ -101,7 +101,7 @@ func startTestEnv(t *testing.T, seed uint64) *testEnv {
 	for _, o := range w.operators {
 		require.NoError(t, w.start(o))
 	}
-	// The faults have begun: an answer of admission may be lost.
+	// Retry, because fault injection is already active and may drop the admission response.
 	require.Eventually(t, func() bool {
 		err := w.client.Create(t.Context(), builders.MakeMetricProfile(profileName).Obj())
 		return err == nil || apierrors.IsAlreadyExists(err)
@@ -125,7 +125,7 @@ func freePort(t *testing.T) int {
 	return l.Addr().(*net.TCPAddr).Port
 }
 
-// operator prepares one operator behind a proxy of its own.
+// operator configures an operator and its proxy without starting the process.
 func (w *testEnv) operator(i, webhookPort int, config string) *operator {
 	w.Helper()
 	p := newProxy(w.T, i, w.recorder, w.faults, w.controlPlane.Operator)
@@ -133,7 +133,7 @@ func (w *testEnv) operator(i, webhookPort int, config string) *operator {
 	p.kill = func() bool { return w.kill(o) }
 	dir := w.TempDir()
 	kubeconfig := filepath.Join(dir, "kubeconfig")
-	throughProxy(w.T, w.controlPlane.OperatorKubeconfig, kubeconfig, p.server)
+	writeProxyKubeconfig(w.T, w.controlPlane.OperatorKubeconfig, kubeconfig, p.server)
 	var err error
 	o.spec, _, err = w.controlPlane.OperatorSpec(dir, env.OperatorOptions{
 		Config: config, Kubeconfig: kubeconfig, Args: []string{"--webhook-port=" + strconv.Itoa(webhookPort)},
@@ -142,8 +142,7 @@ func (w *testEnv) operator(i, webhookPort int, config string) *operator {
 	return o
 }
 
-// throughProxy is the operator's kubeconfig with the proxy's address.
-func throughProxy(t *testing.T, from, to string, proxy *httptest.Server) {
+func writeProxyKubeconfig(t *testing.T, from, to string, proxy *httptest.Server) {
 	t.Helper()
 	config, err := clientcmd.LoadFromFile(from)
 	require.NoError(t, err)
@@ -154,8 +153,7 @@ func throughProxy(t *testing.T, from, to string, proxy *httptest.Server) {
 	require.NoError(t, clientcmd.WriteToFile(*config, to))
 }
 
-// start starts an operator, waits until it is ready, and starts it again whenever it
-// ends, as a kubelet does.
+// start runs an operator, waits until it is ready, and restarts it on exit like a kubelet.
 func (w *testEnv) start(o *operator) error {
 	w.mu.Lock()
 	o.starts++
@@ -174,35 +172,34 @@ func (w *testEnv) start(o *operator) error {
 	o.process, o.ready = p, true
 	w.watchers.Go(func() {
 		<-p.Done()
-		if w.ended(o) {
-			_ = p.Stop() // only its record is left
+		if w.recordExit(o) {
+			_ = p.Stop() // already exited; this only cleans up
 			if err := w.start(o); err != nil && w.Context().Err() == nil {
-				w.Errorf("operator %d did not start again: %v", o.index, err)
+				w.Errorf("operator %d failed to restart: %v", o.index, err)
 			}
 		}
 	})
 	return nil
 }
 
-// ended takes note of an operator's end and says whether it is to start again.
-func (w *testEnv) ended(o *operator) bool {
+// recordExit reports whether the operator should be restarted.
+func (w *testEnv) recordExit(o *operator) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if !w.stopping && o.ready {
 		o.ends++
-		w.Logf("operator %d ended by itself, see %s", o.index, filepath.Base(o.process.LogPath()))
-		w.keepLog(o)
+		w.Logf("operator %d exited on its own, see %s", o.index, filepath.Base(o.process.LogPath()))
+		w.saveLog(o)
 	}
 	o.ready = false
 	return !w.stopping
 }
 
-// kill ends an operator at once, unless the other one is not ready or the last kill
-// was a moment ago.
+// kill kills an operator, unless either one is not ready or the last kill was within minKillInterval.
 func (w *testEnv) kill(o *operator) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if w.stopping || !o.ready || !w.operators[1-o.index].ready || time.Since(w.killed) < killEvery {
+	if w.stopping || !o.ready || !w.operators[1-o.index].ready || time.Since(w.killed) < minKillInterval {
 		return false
 	}
 	victim, err := os.FindProcess(o.process.PID())
@@ -214,7 +211,6 @@ func (w *testEnv) kill(o *operator) bool {
 	return true
 }
 
-// stopOperators ends all killing, and then the operators.
 func (w *testEnv) stopOperators() {
 	w.mu.Lock()
 	w.stopping = true
@@ -222,7 +218,7 @@ func (w *testEnv) stopOperators() {
 		if o.process != nil {
 			_ = o.process.Stop()
 			if w.Failed() {
-				w.keepLog(o)
+				w.saveLog(o)
 			}
 		}
 	}
@@ -230,18 +226,18 @@ func (w *testEnv) stopOperators() {
 	w.watchers.Wait()
 }
 
-// keepLog leaves an operator's log with what a failed run leaves.
-func (w *testEnv) keepLog(o *operator) {
+// saveLog copies an operator's log to outputDir.
+func (w *testEnv) saveLog(o *operator) {
 	log, err := os.ReadFile(o.process.LogPath())
 	if err == nil {
 		err = os.WriteFile(filepath.Join(outputDir(w.T), filepath.Base(o.process.LogPath())), log, 0o600)
 	}
 	if err != nil {
-		w.Logf("the log of operator %d was not kept: %v", o.index, err)
+		w.Logf("saving the log of operator %d: %v", o.index, err)
 	}
 }
 
-// outputDir is where a failed run leaves its histories.
+// outputDir returns the directory for the histories and logs of a failed run.
 func outputDir(t *testing.T) string {
 	t.Helper()
 	root, err := binaries.CheckoutRoot()
@@ -251,31 +247,30 @@ func outputDir(t *testing.T) string {
 	return dir
 }
 
-// awaitAdmission waits until the API server asks the operators.
+// awaitAdmission waits until the API server calls the webhooks.
 func (w *testEnv) awaitAdmission() {
 	w.Helper()
 	probe := builders.MakeAutoScaler(metav1.NamespaceDefault, "probe").Bounds(1, v1alpha1.MaxReplicasCeiling).Metric("load", "missing", "1").Obj()
 	require.Eventually(w, func() bool {
 		return apierrors.IsInvalid(w.client.Create(w.Context(), probe.DeepCopy(), client.DryRunAll))
-	}, 30*time.Second, 100*time.Millisecond, "admission did not come into force")
+	}, 30*time.Second, 100*time.Millisecond, "the webhooks did not become active")
 }
 
-// watchAll lets the recorder follow what is stored.
 func (w *testEnv) watchAll() {
 	w.Helper()
-	w.follow(&v1alpha1.ScaleBindingList{}, func(obj runtime.Object, deleted bool) {
-		w.recorder.sawBinding(obj.(*v1alpha1.ScaleBinding), deleted)
+	w.startWatch(&v1alpha1.ScaleBindingList{}, func(obj runtime.Object, deleted bool) {
+		w.recorder.observeBinding(obj.(*v1alpha1.ScaleBinding), deleted)
 	})
-	w.follow(&v1alpha1.AutoScalerList{}, func(obj runtime.Object, deleted bool) {
-		w.recorder.sawAutoScaler(obj.(*v1alpha1.AutoScaler), deleted)
+	w.startWatch(&v1alpha1.AutoScalerList{}, func(obj runtime.Object, deleted bool) {
+		w.recorder.observeAutoScaler(obj.(*v1alpha1.AutoScaler), deleted)
 	})
-	w.follow(&appsv1.DeploymentList{}, func(obj runtime.Object, deleted bool) {
-		w.recorder.sawDeployment(obj.(*appsv1.Deployment), deleted)
+	w.startWatch(&appsv1.DeploymentList{}, func(obj runtime.Object, deleted bool) {
+		w.recorder.observeDeployment(obj.(*appsv1.Deployment), deleted)
 	})
 }
 
-// follow sends the events of a kind to saw, none left out.
-func (w *testEnv) follow(kind client.ObjectList, saw func(obj runtime.Object, deleted bool)) {
+// startWatch passes every event of a kind to handle, without gaps.
+func (w *testEnv) startWatch(kind client.ObjectList, handle func(obj runtime.Object, deleted bool)) {
 	w.Helper()
 	require.NoError(w, w.client.List(w.Context(), kind))
 	watcher, err := toolswatch.NewRetryWatcherWithContext(w.Context(), kind.GetResourceVersion(), watchKind{w.client, kind})
@@ -285,10 +280,10 @@ func (w *testEnv) follow(kind client.ObjectList, saw func(obj runtime.Object, de
 		for event := range watcher.ResultChan() {
 			switch event.Type {
 			case watch.Added, watch.Modified, watch.Deleted:
-				saw(event.Object, event.Type == watch.Deleted)
+				handle(event.Object, event.Type == watch.Deleted)
 			case watch.Error:
 				if w.Context().Err() == nil {
-					w.Errorf("a watch ended: %v", apierrors.FromObject(event.Object))
+					w.Errorf("watch failed: %v", apierrors.FromObject(event.Object))
 				}
 			case watch.Bookmark:
 			}
@@ -309,7 +304,7 @@ func (k watchKind) WatchWithContext(ctx context.Context, options metav1.ListOpti
 	return k.client.Watch(ctx, k.kind.DeepCopyObject().(client.ObjectList), &client.ListOptions{Raw: &options})
 }
 
-// random is the chance of one round.
+// random returns a deterministic random source for one round.
 func (w *testEnv) random(scenario string, number int) *rand.Rand {
-	return randomOf(w.seed, fmt.Sprintf("%s %d", scenario, number))
+	return newRand(w.seed, fmt.Sprintf("%s %d", scenario, number))
 }

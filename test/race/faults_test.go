@@ -11,51 +11,50 @@ import (
 	"time"
 )
 
-// fault is what goes wrong with one request. The zero value is nothing.
+// fault is the failure injected into one request. The zero value injects nothing.
 type fault struct {
 	kind faultKind
-	// status is the code of a refusal.
+	// status is the HTTP status code of a refusal.
 	status int
-	// delay before whatever happens.
+	// delay is applied before the fault.
 	delay time.Duration
 }
 
 type faultKind string
 
 const (
-	// refusal: answered with an error; the API server never sees the request.
+	// refusal returns an error without forwarding the request.
 	refusal faultKind = "refusal"
-	// stall: no answer for a while, then a time-out; never seen by the API server.
+	// stall waits and then returns a timeout without forwarding the request.
 	stall faultKind = "stall"
-	// drop: the connection breaks before the API server sees the request.
+	// drop aborts the connection without forwarding the request.
 	drop faultKind = "drop"
-	// loss: the API server does what it is asked, and the answer is lost.
+	// loss forwards the request and drops the response.
 	loss faultKind = "loss"
-	// conflict: a write of a binding is answered as if somebody else had written it.
+	// conflict fails a binding write as if another client had written first.
 	conflict faultKind = "conflict"
-	// killBefore and killAfter end the operator right before and right after its
-	// write of a binding is stored.
+	// killBefore and killAfter kill the operator just before or after its binding write is stored.
 	killBefore faultKind = "kill before"
 	killAfter  faultKind = "kill after"
 )
 
-// share is how often a fault happens, in thousandths of the requests that it is for.
-type share struct {
+// faultRate is the probability of a fault per eligible request.
+type faultRate struct {
 	kind     faultKind
-	thousand int
+	perMille int
 }
 
 var (
-	// anyRequest are the faults of all requests for an object.
-	anyRequest = []share{{refusal, 15}, {stall, 5}, {drop, 10}, {loss, 15}}
-	// bindingWrite are those of a binding's writes beside them.
-	bindingWrite = []share{{conflict, 60}, {killBefore, 8}, {killAfter, 12}}
-	// admissionAnswer are those of the way from the operators to the API server.
-	admissionAnswer = []share{{loss, 20}}
+	// anyRequest applies to all namespaced requests except watches.
+	anyRequest = []faultRate{{refusal, 15}, {stall, 5}, {drop, 10}, {loss, 15}}
+	// bindingWrite applies to binding writes, in addition to anyRequest.
+	bindingWrite = []faultRate{{conflict, 60}, {killBefore, 8}, {killAfter, 12}}
+	// admissionResponse applies to webhook responses.
+	admissionResponse = []faultRate{{loss, 20}}
 )
 
-// faults decides what goes wrong. What happens to the nth request of a kind for an
-// object depends on the seed alone, in whatever order requests arrive.
+// faults picks the faults to inject. The fault for the nth request of a kind for an object depends
+// only on the seed, regardless of request order.
 type faults struct {
 	seed uint64
 
@@ -68,26 +67,25 @@ func newFaults(seed uint64) *faults {
 	return &faults{seed: seed, nth: map[string]uint64{}, count: map[faultKind]int{}}
 }
 
-// slowly is of, with more delays.
-func (f *faults) slowly(what string, shares ...share) fault {
-	result := f.of(what, shares...)
-	if random := randomOf(f.seed, "slow "+what); result.delay == 0 && random.IntN(2) == 0 {
+// nextSlow is like next, but adds a delay more often.
+func (f *faults) nextSlow(what string, rates ...faultRate) fault {
+	result := f.next(what, rates...)
+	if random := newRand(f.seed, "slow "+what); result.delay == 0 && random.IntN(2) == 0 {
 		result.delay = time.Duration(random.IntN(1200)) * time.Millisecond
 	}
 	return result
 }
 
-// of decides on a request.
-func (f *faults) of(what string, shares ...share) fault {
+func (f *faults) next(what string, rates ...faultRate) fault {
 	f.mu.Lock()
 	f.nth[what]++
 	n := f.nth[what]
 	f.mu.Unlock()
-	random := randomOf(f.seed, fmt.Sprintf("%s#%d", what, n))
+	random := newRand(f.seed, fmt.Sprintf("%s#%d", what, n))
 	result := fault{delay: latency(random)}
-	dice := random.IntN(1000)
-	for _, s := range shares {
-		if dice -= s.thousand; dice < 0 {
+	roll := random.IntN(1000)
+	for _, s := range rates {
+		if roll -= s.perMille; roll < 0 {
 			result.kind = s.kind
 			break
 		}
@@ -99,32 +97,30 @@ func (f *faults) of(what string, shares ...share) fault {
 	return result
 }
 
-// latency is none for most requests, and long for a few.
+// latency returns zero for most requests and a long delay for a few.
 func latency(random *rand.Rand) time.Duration {
-	switch dice := random.IntN(100); {
-	case dice < 80:
+	switch roll := random.IntN(100); {
+	case roll < 80:
 		return 0
-	case dice < 97:
+	case roll < 97:
 		return time.Duration(random.IntN(40)) * time.Millisecond
 	default:
 		return time.Duration(random.IntN(500)) * time.Millisecond
 	}
 }
 
-// happened counts a fault that was carried out.
-func (f *faults) happened(kind faultKind) {
+func (f *faults) recordInjected(kind faultKind) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.count[kind]++
 }
 
-func (f *faults) counted(kind faultKind) int {
+func (f *faults) injected(kind faultKind) int {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return f.count[kind]
 }
 
-// String tells how often each fault happened.
 func (f *faults) String() string {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -136,8 +132,8 @@ func (f *faults) String() string {
 	return strings.Join(parts, ", ")
 }
 
-// randomOf is a source of chance for one purpose.
-func randomOf(seed uint64, purpose string) *rand.Rand {
+// newRand derives a separate deterministic source for each purpose.
+func newRand(seed uint64, purpose string) *rand.Rand {
 	h := fnv.New64a()
 	_, _ = h.Write([]byte(purpose))
 	return rand.New(rand.NewPCG(seed, h.Sum64()))

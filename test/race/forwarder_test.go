@@ -23,9 +23,8 @@ import (
 	admissionv1 "k8s.io/api/admission/v1"
 )
 
-// forwarder is the one webhook address in front of the operators, as a Service is:
-// it asks them in turn, and the next one where one does not answer the phone. Some
-// answers are lost on the way.
+// forwarder emulates the webhook Service. It balances requests round-robin, tries the next operator if
+// a dial fails, and drops some responses.
 type forwarder struct {
 	backends  []string
 	transport http.RoundTripper
@@ -51,7 +50,7 @@ func startForwarder(t *testing.T, address, certDir string, ports []int, f *fault
 	server := &http.Server{
 		ReadHeaderTimeout: 10 * time.Second,
 		Handler: &httputil.ReverseProxy{
-			Rewrite:      func(*httputil.ProxyRequest) {}, // the transport chooses
+			Rewrite:      func(*httputil.ProxyRequest) {}, // RoundTrip picks the backend
 			Transport:    fw,
 			ErrorHandler: func(http.ResponseWriter, *http.Request, error) { panic(http.ErrAbortHandler) },
 		},
@@ -65,9 +64,8 @@ func startForwarder(t *testing.T, address, certDir string, ports []int, f *fault
 	return fw
 }
 
-var errLost = errors.New("the answer was lost")
+var errLost = errors.New("response lost")
 
-// RoundTrip asks the operators in turn.
 func (f *forwarder) RoundTrip(r *http.Request) (*http.Response, error) {
 	body, err := io.ReadAll(r.Body)
 	if err != nil {
@@ -77,18 +75,18 @@ func (f *forwarder) RoundTrip(r *http.Request) (*http.Response, error) {
 	for i := range f.backends {
 		n := int(first+uint64(i)) % len(f.backends) //nolint:gosec // a remainder
 		var response *http.Response
-		if response, err = f.ask(r.Context(), n, r, body); err == nil {
+		if response, err = f.forward(r.Context(), n, r, body); err == nil {
 			return f.deliver(body, response)
 		}
 		var dial *net.OpError
 		if !errors.As(err, &dial) || dial.Op != "dial" {
-			return nil, err // it may have begun
+			return nil, err // the operator may have received the request
 		}
 	}
 	return nil, err
 }
 
-func (f *forwarder) ask(ctx context.Context, n int, r *http.Request, body []byte) (*http.Response, error) {
+func (f *forwarder) forward(ctx context.Context, n int, r *http.Request, body []byte) (*http.Response, error) {
 	out := r.Clone(ctx)
 	out.URL.Scheme, out.URL.Host, out.Host = "https", f.backends[n], ""
 	out.Body, out.ContentLength = io.NopCloser(bytes.NewReader(body)), int64(len(body))
@@ -99,7 +97,7 @@ func (f *forwarder) ask(ctx context.Context, n int, r *http.Request, body []byte
 	return response, err
 }
 
-// deliver loses some answers.
+// deliver returns the response, or drops it if a fault is injected.
 func (f *forwarder) deliver(body []byte, response *http.Response) (*http.Response, error) {
 	var review admissionv1.AdmissionReview
 	if err := json.Unmarshal(body, &review); err != nil {
@@ -109,10 +107,10 @@ func (f *forwarder) deliver(body []byte, response *http.Response) (*http.Respons
 		return nil, errors.New("an admission review without a request")
 	}
 	q := review.Request
-	if f.faults.of("admission "+string(q.Operation)+" "+q.Resource.Resource+" "+q.Namespace+" "+q.Name, admissionAnswer...).kind == "" {
+	if f.faults.next("admission "+string(q.Operation)+" "+q.Resource.Resource+" "+q.Namespace+" "+q.Name, admissionResponse...).kind == "" {
 		return response, nil
 	}
-	f.faults.happened("admission answer lost")
+	f.faults.recordInjected("admission response lost")
 	_ = response.Body.Close()
 	return nil, errLost
 }

@@ -11,13 +11,12 @@ import (
 )
 
 var (
-	web = types.NamespacedName{Namespace: "race", Name: "web"}
-	// uidA and uidB are candidates, deployed the Deployment.
-	uidA, uidB, deployed = types.UID("a-uid"), types.UID("b-uid"), types.UID("web-uid")
+	web                       = types.NamespacedName{Namespace: "race", Name: "web"}
+	uidA, uidB, deploymentUID = types.UID("a-uid"), types.UID("b-uid"), types.UID("web-uid")
 )
 
-// aThenB is a sound record: "a" holds the Deployment and scales it to 3, then "b"
-// does and scales it to 5.
+// aThenB returns a valid record: "a" owns the Deployment and scales it to 3, then "b" takes over and
+// scales it to 5.
 func aThenB() *target {
 	return &target{
 		candidates: []*candidate{{label: "a", name: "a", uid: uidA, counts: []int32{3}}, {label: "b", name: "b", uid: uidB, counts: []int32{5}}},
@@ -28,25 +27,25 @@ func aThenB() *target {
 		binds: []bindWrite{
 			{span{20, 30}, uidA, "a", 1}, {span{50, 55}, uidA, "a", 1}, {span{130, 140}, uidB, "b", 2}, {span{160, 165}, uidB, "b", 2}, {span{220, 225}, "", "", 3},
 		},
-		looks: map[int][]look{0: {{span{60, 65}, uidA, 1}, {span{170, 175}, uidB, 2}}},
+		reads: map[int][]bindingRead{0: {{span{60, 65}, uidA, 1}, {span{170, 175}, uidB, 2}}},
 		scales: []scaleWrite{
 			{span{70, 75}, 0, 3, 5}, {span{180, 185}, 0, 5, 8},
 		},
-		bindings: []bindingAt{
+		bindings: []bindingEvent{
 			{revision: 3, owner: uidA, name: "a", epoch: 1, pending: true},
-			{revision: 4, owner: uidA, name: "a", epoch: 1, targetUID: deployed, confirmed: true},
+			{revision: 4, owner: uidA, name: "a", epoch: 1, targetUID: deploymentUID, confirmed: true},
 			{revision: 6, owner: uidB, name: "b", epoch: 2, pending: true},
-			{revision: 7, owner: uidB, name: "b", epoch: 2, targetUID: deployed, confirmed: true},
+			{revision: 7, owner: uidB, name: "b", epoch: 2, targetUID: deploymentUID, confirmed: true},
 			{revision: 9, epoch: 3},
 		},
-		deployments: []deploymentAt{
-			{revision: 2, uid: deployed, replicas: 1, created: true}, {revision: 5, uid: deployed, replicas: 3},
-			{revision: 8, uid: deployed, replicas: 5}, {revision: 10, uid: deployed, replicas: 5, deleted: true},
+		deployments: []deploymentEvent{
+			{revision: 2, uid: deploymentUID, replicas: 1, created: true}, {revision: 5, uid: deploymentUID, replicas: 3},
+			{revision: 8, uid: deploymentUID, replicas: 5}, {revision: 10, uid: deploymentUID, replicas: 5, deleted: true},
 		},
 	}
 }
 
-// listsHPAs answers that the HPAs were listed before either confirmation.
+// listsHPAs fakes an HPA list before each confirmation.
 func listsHPAs(_ string, by int64) (span, bool) {
 	if by > 165 {
 		return span{156, 158}, true
@@ -56,7 +55,7 @@ func listsHPAs(_ string, by int64) (span, bool) {
 
 func TestASoundRecordHasNoProblems(t *testing.T) {
 	v := checkRecord(web, aThenB(), listsHPAs)
-	v.settled(aThenB())
+	v.checkReleased(aThenB())
 	assert.Empty(t, v.problems)
 	assert.Empty(t, v.late)
 	assert.Equal(t, 2, v.writes)
@@ -67,51 +66,51 @@ func TestASoundRecordHasNoProblems(t *testing.T) {
 
 func TestEachKindOfProblemIsFound(t *testing.T) {
 	for name, tc := range map[string]struct {
-		spoil func(*target)
-		want  string
+		mutate func(*target)
+		want   string
 	}{
 		"two owners of one epoch": {func(t *target) {
 			t.bindings[2].epoch, t.bindings[3].epoch, t.bindings[4].epoch = 1, 1, 2
 		}, "epoch 1 has two owners"},
-		"an epoch that falls":             {func(t *target) { t.bindings[4].epoch = 1 }, "fell from 2 to 1"},
-		"an epoch that is skipped":        {func(t *target) { t.bindings[4].epoch = 4 }, "went from 2 to 4"},
-		"a binding that is deleted":       {func(t *target) { t.bindings[4].deleted = true }, "was deleted"},
-		"a binding that nobody wrote":     {func(t *target) { t.binds = t.binds[2:] }, "no operator wrote the binding of epoch 1"},
-		"a binding that is never let go":  {func(t *target) { t.bindings = t.bindings[:4] }, `still names "b"`},
-		"a write that went past us":       {func(t *target) { t.scales = t.scales[:1] }, "revision 8: a count of 5 that no operator wrote"},
-		"a count that nobody wants":       {func(t *target) { t.candidates[1].counts[0] = 7 }, "a count of 5 that nobody wants"},
-		"a write without a look":          {func(t *target) { t.looks[0] = t.looks[0][:1] }, "without a look at its binding"},
-		"a write by who never held":       {func(t *target) { t.candidates[0].counts, t.candidates[1].counts = []int32{5}, []int32{3} }, `revision 5: "b" was written for without a look`},
-		"a write after the next is there": {func(t *target) { t.deployments[1].revision, t.scales[0].revision = 7, 7; t.bindings[3].revision = 6 }, `after "b" was confirmed in epoch 2`},
+		"an epoch that falls":                       {func(t *target) { t.bindings[4].epoch = 1 }, "fell from 2 to 1"},
+		"an epoch that is skipped":                  {func(t *target) { t.bindings[4].epoch = 4 }, "went from 2 to 4"},
+		"a binding that is deleted":                 {func(t *target) { t.bindings[4].deleted = true }, "was deleted"},
+		"a binding that nobody wrote":               {func(t *target) { t.binds = t.binds[2:] }, "no operator wrote the binding of epoch 1"},
+		"a binding that is never released":          {func(t *target) { t.bindings = t.bindings[:4] }, `still names "b"`},
+		"a write that bypassed the proxies":         {func(t *target) { t.scales = t.scales[:1] }, "revision 8: a count of 5 that no operator wrote"},
+		"a count that no candidate requests":        {func(t *target) { t.candidates[1].counts[0] = 7 }, "a count of 5 that no candidate requests"},
+		"a write without a binding read":            {func(t *target) { t.reads[0] = t.reads[0][:1] }, "without reading its binding"},
+		"a write by a non-owner":                    {func(t *target) { t.candidates[0].counts, t.candidates[1].counts = []int32{5}, []int32{3} }, `revision 5: "b" scaled without reading`},
+		"a write after the next owner is confirmed": {func(t *target) { t.deployments[1].revision, t.scales[0].revision = 7, 7; t.bindings[3].revision = 6 }, `after "b" was confirmed in epoch 2`},
 		"a write of an old epoch after one of a new": {func(t *target) {
 			t.deployments[1], t.deployments[2] = t.deployments[2], t.deployments[1]
 		}, "a write of epoch 1 (a) after one of epoch 2"},
-		"a write before it is confirmed":                        {func(t *target) { t.bindings[1].confirmed = false }, "not confirmed in epoch 1"},
-		"a write for another Deployment of the name":            {func(t *target) { t.bindings[1].targetUID = "old" }, "not confirmed in epoch 1 for this Deployment"},
-		"a write in quiet times":                                {func(t *target) { t.quiet = []span{{60, 90}} }, "it had reported that it holds"},
-		"a write long after an HPA is there":                    {hpaLongBefore, "after the HPA was stored"},
-		"a first write, and nobody looked for HPAs before that": {func(*target) {}, "without a live look for HPAs"},
+		"a write before it is confirmed":             {func(t *target) { t.bindings[1].confirmed = false }, "not confirmed in epoch 1"},
+		"a write for another Deployment of the name": {func(t *target) { t.bindings[1].targetUID = "old" }, "not confirmed in epoch 1 for this Deployment"},
+		"a write during a quiet span":                {func(t *target) { t.quiet = []span{{60, 90}} }, "it had reported a conflicting HPA"},
+		"a write long after an HPA is there":         {hpaLongBefore, "after the HPA was stored"},
+		"a first write without an HPA list":          {func(*target) {}, "without a live HPA list"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			record := aThenB()
-			tc.spoil(record)
-			looked := listsHPAs
-			if strings.Contains(tc.want, "live look") {
-				looked = func(string, int64) (span, bool) { return span{}, false }
+			tc.mutate(record)
+			listed := listsHPAs
+			if strings.Contains(tc.want, "live HPA list") {
+				listed = func(string, int64) (span, bool) { return span{}, false }
 			}
-			v := checkRecord(web, record, looked)
-			v.settled(record)
+			v := checkRecord(web, record, listed)
+			v.checkReleased(record)
 			require.NotEmpty(t, v.problems)
 			assert.Contains(t, strings.Join(v.problems, "\n"), tc.want)
 		})
 	}
 }
 
-// hpaLongBefore puts an HPA beside the last write, which is made long after.
+// hpaLongBefore adds an HPA and delays the last write by more than hpaCacheLag.
 func hpaLongBefore(t *target) {
-	late := hpaSeenWithin.Nanoseconds()
+	late := hpaCacheLag.Nanoseconds()
 	t.ops = append(t.ops, clientOp{span{155, 168}, op{verb: hpaStored}, ""})
-	t.looks[0][1].span = span{late + 200, late + 210}
+	t.reads[0][1].span = span{late + 200, late + 210}
 	t.scales[1].span = span{late + 220, late + 230}
 }
 
@@ -129,18 +128,18 @@ func TestAWriteThatWasUnderWayAtATakeOverIsTold(t *testing.T) {
 
 func TestFaultsDependOnTheSeedAlone(t *testing.T) {
 	one, other, third := newFaults(7), newFaults(7), newFaults(8)
-	_ = other.of("something else", anyRequest...)
+	_ = other.next("something else", anyRequest...)
 	same, differs := true, false
 	kinds := map[faultKind]int{}
 	for range 2000 {
-		a, b, c := one.of("a request", anyRequest...), other.of("a request", anyRequest...), third.of("a request", anyRequest...)
+		a, b, c := one.next("a request", anyRequest...), other.next("a request", anyRequest...), third.next("a request", anyRequest...)
 		same = same && a == b
 		differs = differs || a != c
 		kinds[a.kind]++
 	}
-	assert.True(t, same, "the same seed, whatever else is asked")
-	assert.True(t, differs, "another seed")
+	assert.True(t, same, "the same seed must yield the same faults")
+	assert.True(t, differs, "a different seed must yield different faults")
 	for _, s := range anyRequest {
-		assert.InDelta(t, 2*s.thousand, kinds[s.kind], float64(s.thousand)+10, "%s in 2000 requests", s.kind)
+		assert.InDelta(t, 2*s.perMille, kinds[s.kind], float64(s.perMille)+10, "%s in 2000 requests", s.kind)
 	}
 }

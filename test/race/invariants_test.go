@@ -10,16 +10,15 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// hpaSeenWithin is how long an HPA that is created after the first write of an epoch
-// may go unnoticed: the operators find it in their caches.
-const hpaSeenWithin = 5 * time.Second
+// hpaCacheLag is how long an HPA created after an epoch's first write may go unnoticed, because later
+// writes check only the cache.
+const hpaCacheLag = 5 * time.Second
 
 // checkResult is the outcome of the checks on one Deployment's record.
 type checkResult struct {
 	problems []string
-	// late are writes that were under way when the Deployment changed hands: looked
-	// up and begun while their AutoScaler held it, and stored before its successor
-	// was confirmed.
+	// late lists writes that were in flight during an owner change. They started under the old owner and
+	// were stored before the new owner was confirmed.
 	late    []string
 	history []porcupine.Operation
 	writes  int
@@ -29,21 +28,21 @@ func (v *checkResult) problem(format string, args ...any) {
 	v.problems = append(v.problems, fmt.Sprintf(format, args...))
 }
 
-// checkRecord applies all checks to a record that is complete.
-func checkRecord(key types.NamespacedName, t *target, hpaLook func(namespace string, by int64) (span, bool)) checkResult {
+// checkRecord checks the invariants of a complete record and builds its history.
+func checkRecord(key types.NamespacedName, t *target, lastHPAList func(namespace string, by int64) (span, bool)) checkResult {
 	var v checkResult
-	v.epochs(t)
+	v.checkEpochs(t)
 	v.history = slices.Concat(clientHistory(t), bindHistory(t))
-	writes := v.authors(t)
-	v.fencing(t, writes)
-	v.checkOtherManagers(key, t, writes, hpaLook)
+	writes := v.attributeWrites(t)
+	v.checkFencing(t, writes)
+	v.checkOtherManagers(key, t, writes, lastHPAList)
 	v.writes = len(writes)
 	return v
 }
 
-// epochs: an epoch has one owner, never falls and never skips, and whatever the watch
-// saw was written by an operator.
-func (v *checkResult) epochs(t *target) {
+// checkEpochs verifies that each epoch has one owner, that epochs never decrease or skip, and that an
+// operator wrote every observed binding.
+func (v *checkResult) checkEpochs(t *target) {
 	written := map[string]bool{}
 	for _, b := range t.binds {
 		written[fmt.Sprint(b.owner, b.epoch)] = true
@@ -70,18 +69,18 @@ func (v *checkResult) epochs(t *target) {
 	}
 }
 
-// attributed is a stored write and on whose behalf it was made.
-type attributed struct {
+// attributedWrite is a stored scale write and the candidate it was made for.
+type attributedWrite struct {
 	scaleWrite
 	uid    types.UID // of the Deployment
 	author *candidate
-	look   look
+	read   bindingRead
 }
 
-// authors finds for whom each change of the count was written, and the live look at
-// the binding before it, and adds both to the history.
-func (v *checkResult) authors(t *target) []attributed {
-	var writes []attributed
+// attributeWrites matches each replica change to its candidate and the preceding live binding read,
+// and adds it to the history.
+func (v *checkResult) attributeWrites(t *target) []attributedWrite {
+	var writes []attributedWrite
 	for _, d := range t.deployments {
 		if d.created || d.deleted {
 			continue
@@ -93,26 +92,25 @@ func (v *checkResult) authors(t *target) []attributed {
 			v.problem("revision %d: a count of %d that no operator wrote", d.revision, d.replicas)
 			continue
 		case author == nil:
-			v.problem("revision %d: a count of %d that nobody wants", d.revision, d.replicas)
+			v.problem("revision %d: a count of %d that no candidate requests", d.revision, d.replicas)
 			continue
 		}
-		w := attributed{t.scales[i], d.uid, author, lastLook(t, t.scales[i], author.uid)}
-		if w.look.ret == 0 {
-			v.problem("revision %d: %q was written for without a look at its binding", d.revision, author.label)
+		w := attributedWrite{t.scales[i], d.uid, author, lastBindingRead(t, t.scales[i], author.uid)}
+		if w.read.ret == 0 {
+			v.problem("revision %d: %q scaled without reading its binding", d.revision, author.label)
 			continue
 		}
 		writes = append(writes, w)
-		v.history = append(v.history, operation(w.operator+1, span{w.look.call, w.ret},
-			op{verb: write, owner: string(author.uid), name: author.name, epoch: w.look.epoch}))
+		v.history = append(v.history, operation(w.operator+1, span{w.read.call, w.ret},
+			op{verb: write, owner: string(author.uid), name: author.name, epoch: w.read.epoch}))
 	}
 	return writes
 }
 
-// lastLook is the operator's last live reading before the write that showed it the
-// author as the owner.
-func lastLook(t *target, w scaleWrite, author types.UID) look {
-	var found look
-	for _, l := range t.looks[w.operator] {
+// lastBindingRead returns the operator's last live read before w that showed author as the owner.
+func lastBindingRead(t *target, w scaleWrite, author types.UID) bindingRead {
+	var found bindingRead
+	for _, l := range t.reads[w.operator] {
 		if l.ret <= w.call && l.ret > found.ret && l.owner == author {
 			found = l
 		}
@@ -120,33 +118,31 @@ func lastLook(t *target, w scaleWrite, author types.UID) look {
 	return found
 }
 
-// fencing holds the writes, in the order of storage, against the binding at their
-// revision.
-func (v *checkResult) fencing(t *target, writes []attributed) {
+// checkFencing compares each write, in storage order, with the binding at its revision.
+func (v *checkResult) checkFencing(t *target, writes []attributedWrite) {
 	highest := int64(0)
 	for _, w := range writes {
-		if w.look.epoch < highest {
-			v.problem("revision %d: a write of epoch %d (%s) after one of epoch %d", w.revision, w.look.epoch, w.author.label, highest)
+		if w.read.epoch < highest {
+			v.problem("revision %d: a write of epoch %d (%s) after one of epoch %d", w.revision, w.read.epoch, w.author.label, highest)
 		}
-		highest = max(highest, w.look.epoch)
-		b := bindingThen(t, w.revision)
+		highest = max(highest, w.read.epoch)
+		b := bindingAtRevision(t, w.revision)
 		switch {
 		case b.owner == w.author.uid && b.confirmed && b.targetUID == w.uid:
 		case b.owner != w.author.uid && b.confirmed:
 			v.problem("revision %d: written for %q, which held epoch %d when it was looked up, after %q was confirmed in epoch %d",
-				w.revision, w.author.label, w.look.epoch, b.name, b.epoch)
+				w.revision, w.author.label, w.read.epoch, b.name, b.epoch)
 		case b.owner == w.author.uid:
 			v.problem("revision %d: written for %q, which is not confirmed in epoch %d for this Deployment", w.revision, w.author.label, b.epoch)
 		default:
-			v.late = append(v.late, fmt.Sprintf("revision %d: for %q of epoch %d, %d ms after the look; epoch %d, owner %q, had begun",
-				w.revision, w.author.label, w.look.epoch, (w.ret-w.look.ret)/int64(time.Millisecond), b.epoch, b.name))
+			v.late = append(v.late, fmt.Sprintf("revision %d: for %q of epoch %d, %d ms after the read; epoch %d, owner %q, had begun",
+				w.revision, w.author.label, w.read.epoch, (w.ret-w.read.ret)/int64(time.Millisecond), b.epoch, b.name))
 		}
 	}
 }
 
-// bindingThen is the binding as it was stored at a revision.
-func bindingThen(t *target, revision uint64) bindingAt {
-	var then bindingAt
+func bindingAtRevision(t *target, revision uint64) bindingEvent {
+	var then bindingEvent
 	for _, b := range t.bindings {
 		if b.revision < revision {
 			then = b
@@ -155,36 +151,36 @@ func bindingThen(t *target, revision uint64) bindingAt {
 	return then
 }
 
-// checkOtherManagers: the first write of an epoch follows a live look for HPAs, later ones stop
-// once the HPA can have been seen, and nothing is written in quiet times.
-func (v *checkResult) checkOtherManagers(key types.NamespacedName, t *target, writes []attributed, hpaLook func(string, int64) (span, bool)) {
+// checkOtherManagers verifies that an epoch's first write follows a live HPA list, that writes stop
+// within hpaCacheLag of an HPA's creation, and that quiet spans contain no writes.
+func (v *checkResult) checkOtherManagers(key types.NamespacedName, t *target, writes []attributedWrite, lastHPAList func(string, int64) (span, bool)) {
 	begun := map[int64]bool{}
 	for _, w := range writes {
 		for _, q := range t.quiet {
 			if w.call >= q.call && w.ret <= q.ret {
-				v.problem("revision %d: written for %q although it had reported that it holds", w.revision, w.author.label)
+				v.problem("revision %d: written for %q although it had reported a conflicting HPA", w.revision, w.author.label)
 			}
 		}
-		if there, since := hpaThen(t, w.look.call); there && w.ret < since.ret && w.look.call-since.call > hpaSeenWithin.Nanoseconds() {
-			v.problem("revision %d: written for %q, %d ms after the HPA was stored", w.revision, w.author.label, (w.look.call-since.call)/int64(time.Millisecond))
+		if there, since := hpaLifetime(t, w.read.call); there && w.ret < since.ret && w.read.call-since.call > hpaCacheLag.Nanoseconds() {
+			v.problem("revision %d: written for %q, %d ms after the HPA was stored", w.revision, w.author.label, (w.read.call-since.call)/int64(time.Millisecond))
 		}
-		if begun[w.look.epoch] {
+		if begun[w.read.epoch] {
 			continue
 		}
-		begun[w.look.epoch] = true
-		looked, ok := hpaLook(key.Namespace, w.call)
+		begun[w.read.epoch] = true
+		listed, ok := lastHPAList(key.Namespace, w.call)
 		if !ok {
-			v.problem("revision %d: the first write for %q without a live look for HPAs", w.revision, w.author.label)
+			v.problem("revision %d: the first write for %q without a live HPA list", w.revision, w.author.label)
 			continue
 		}
-		v.history = append(v.history, operation(w.operator+1, span{looked.call, w.ret},
-			op{verb: unrivaled, owner: string(w.author.uid), name: w.author.name, epoch: w.look.epoch}))
+		v.history = append(v.history, operation(w.operator+1, span{listed.call, w.ret},
+			op{verb: firstWrite, owner: string(w.author.uid), name: w.author.name, epoch: w.read.epoch}))
 	}
 }
 
-// hpaThen says whether an HPA was surely there, and the span of its life: from the
-// end of its creation to the begin of its deletion.
-func hpaThen(t *target, when int64) (bool, span) {
+// hpaLifetime reports whether an HPA definitely existed at the given time. The span runs from the end
+// of its create request to the start of its delete request.
+func hpaLifetime(t *target, when int64) (bool, span) {
 	var life span
 	for _, o := range t.ops {
 		switch {
@@ -197,8 +193,8 @@ func hpaThen(t *target, when int64) (bool, span) {
 	return life.call > 0 && when < life.ret, life
 }
 
-// settled says whether the record ends as every round must: free.
-func (v *checkResult) settled(t *target) {
+// checkReleased verifies that the binding has no owner at the end of the round.
+func (v *checkResult) checkReleased(t *target) {
 	if b := t.binding(); b.owner != "" {
 		v.problem("at the end of the round the binding still names %q (epoch %d, pending %v)", b.name, b.epoch, b.pending)
 	}
@@ -208,7 +204,6 @@ func operation(client int, s span, o op) porcupine.Operation {
 	return porcupine.Operation{ClientId: client, Input: o, Call: s.call, Return: s.ret}
 }
 
-// clientHistory is what the clients saw.
 func clientHistory(t *target) []porcupine.Operation {
 	var history []porcupine.Operation
 	for _, o := range t.ops {
@@ -220,7 +215,6 @@ func clientHistory(t *target) []porcupine.Operation {
 	return history
 }
 
-// bindHistory is what the operators wrote into the binding.
 func bindHistory(t *target) []porcupine.Operation {
 	var history []porcupine.Operation
 	for _, b := range t.binds {
@@ -229,7 +223,7 @@ func bindHistory(t *target) []porcupine.Operation {
 	return history
 }
 
-// timeline is a history as a person reads it, by the time of the calls.
+// timeline formats a history in call order.
 func timeline(history []porcupine.Operation) string {
 	sorted := slices.Clone(history)
 	slices.SortStableFunc(sorted, func(a, b porcupine.Operation) int { return int(a.Call - b.Call) })

@@ -9,58 +9,52 @@ import (
 	"github.com/anishathalye/porcupine"
 )
 
-// verb is what an operation of a history does.
+// verb is the type of an operation.
 type verb string
 
 const (
 	// bind is a write of a ScaleBinding's spec: a claim, a take-over, a release, or
 	// a change that leaves owner and epoch alone.
 	bind verb = "bind"
-	// read is a reading of the ScaleBinding by somebody else.
+	// read is a read of the ScaleBinding by an independent client.
 	read verb = "read"
-	// stored: the API server stored an AutoScaler that asks for the Deployment, or
-	// pointed an existing one at it.
+	// stored means that an AutoScaler was created for, or retargeted to, the Deployment.
 	stored verb = "stored"
-	// gone: it was deleted, or pointed elsewhere.
+	// gone means that the AutoScaler was deleted or retargeted to another Deployment.
 	gone verb = "gone"
-	// refused: a request was refused because the holder that is named holds the
-	// Deployment.
+	// refused means that a request was denied because the named AutoScaler owns the Deployment.
 	refused verb = "refused"
-	// refusedPending: because its claim may be on its way into storage. That is reported
-	// of an unconfirmed claim until its grace ends, whatever became of its owner.
+	// refusedPending means that the named AutoScaler has an unconfirmed claim. This applies until the
+	// grace period ends, even if that AutoScaler no longer exists.
 	refusedPending verb = "refused, pending"
-	// refusedInLine: because the named AutoScaler was there before.
+	// refusedInLine means that the named AutoScaler was created earlier.
 	refusedInLine verb = "refused, in line"
-	// refusedByHPA: because an HPA targets the Deployment.
+	// refusedByHPA means that an HPA targets the Deployment.
 	refusedByHPA verb = "refused, HPA"
-	// write is a write of the Deployment's scale, from the live look at the binding
-	// before it to its answer.
+	// write is a scale write. It spans from the preceding live binding read to the response.
 	write verb = "write"
-	// hpaStored and hpaGone are the life of the HPA.
+	// hpaStored and hpaGone are the creation and deletion of the HPA.
 	hpaStored verb = "HPA stored"
 	hpaGone   verb = "HPA gone"
-	// unrivaled is the first write of an epoch, from the live look for HPAs before
-	// it to its answer.
-	unrivaled verb = "unrivaled"
+	// firstWrite is an epoch's first write. It spans from the preceding live HPA list to the response.
+	firstWrite verb = "first write"
 )
 
 // op is one operation on one Deployment.
 type op struct {
 	verb verb
-	// owner is the UID of the AutoScaler that it is about, empty where a binding is
-	// free; name is its name.
+	// owner and name are the AutoScaler's UID and name. They are empty for a free binding.
 	owner, name string
 	epoch       int64
-	// waits: the AutoScaler may be stored without holding the Deployment.
+	// waits is true if the AutoScaler may be stored without owning the Deployment.
 	waits bool
 }
 
-// String is the operation as a person reads it.
 func (o op) String() string {
 	var b strings.Builder
 	b.WriteString(string(o.verb))
 	switch o.verb {
-	case bind, read, write, unrivaled:
+	case bind, read, write, firstWrite:
 		if o.owner == "" {
 			fmt.Fprintf(&b, " free@%d", o.epoch)
 		} else {
@@ -79,14 +73,12 @@ func (o op) String() string {
 	return b.String()
 }
 
-// lock is the state of one Deployment: who owns its replica count, under which
-// epoch, and who is there to ask for it.
+// lock is the model state of one Deployment: its owner, epoch and candidates.
 type lock struct {
 	owner, name string
 	epoch       int64
-	// stored and gone hold the UIDs of AutoScalers that asked for the Deployment
-	// and, of these, those that do no more: in order and each with a space after it,
-	// so that states compare.
+	// stored holds the UIDs of all AutoScalers that ever targeted the Deployment, and gone those that no
+	// longer do. Both are sorted, space-terminated lists so that states are comparable.
 	stored, gone string
 	hpa          bool
 }
@@ -97,8 +89,7 @@ func (l *lock) alive(uid string) bool {
 	return uid != "" && l.isStored(uid) && !l.isGone(uid)
 }
 
-// aliveByName says whether an AutoScaler of the name asks for the Deployment. Names
-// maps UIDs to names.
+// aliveByName reports whether the named AutoScaler targets the Deployment. names is keyed by UID.
 func (l *lock) aliveByName(name string, names map[string]string) bool {
 	for _, uid := range strings.Fields(l.stored) {
 		if names[uid] == name && !l.isGone(uid) {
@@ -108,29 +99,28 @@ func (l *lock) aliveByName(name string, names map[string]string) bool {
 	return false
 }
 
-// with adds a UID to a set, whose order does not matter.
-func with(set, uid string) string {
+// addUID keeps the set sorted so that equal sets are equal strings.
+func addUID(set, uid string) string {
 	uids := append(strings.Fields(set), uid)
 	slices.Sort(uids)
 	return strings.Join(uids, " ") + " "
 }
 
-// step is the sequential specification: whether the lock could do o, and the lock
-// after it.
+// step is the sequential specification. It reports whether o is legal and returns the next state.
 func (l lock) step(o op, names map[string]string) (bool, lock) {
 	switch o.verb {
 	case bind:
-		return l.bound(o)
+		return l.stepBind(o)
 	case read:
 		return l.owner == o.owner && l.epoch == o.epoch, l
 	case stored:
 		// An AutoScaler that does not wait is stored only as the owner.
 		ok := !l.isStored(o.owner) && (o.waits || l.owner == o.owner)
-		l.stored = with(l.stored, o.owner)
+		l.stored = addUID(l.stored, o.owner)
 		return ok, l
 	case gone:
 		ok := l.alive(o.owner)
-		l.gone = with(l.gone, o.owner)
+		l.gone = addUID(l.gone, o.owner)
 		return ok, l
 	case refused:
 		return l.owner != "" && l.name == o.name && !l.isGone(l.owner), l
@@ -143,7 +133,7 @@ func (l lock) step(o op, names map[string]string) (bool, lock) {
 		return l.hpa, l
 	case write:
 		return l.owner == o.owner && l.epoch == o.epoch, l
-	case unrivaled:
+	case firstWrite:
 		return !l.hpa, l
 	case hpaStored, hpaGone:
 		ok := l.hpa == (o.verb == hpaGone)
@@ -153,9 +143,9 @@ func (l lock) step(o op, names map[string]string) (bool, lock) {
 	panic("unknown verb " + o.verb)
 }
 
-// bound: a binding changes hands only with the next epoch, and only when its owner
-// is not there (any more) or claims again. A deleted one cannot claim.
-func (l lock) bound(o op) (bool, lock) {
+// stepBind allows a new claim or a release only in the next epoch, and only if the current owner is
+// absent or claims again. A deleted AutoScaler cannot claim.
+func (l lock) stepBind(o op) (bool, lock) {
 	if o.owner == l.owner && o.epoch == l.epoch {
 		return true, l
 	}
@@ -164,7 +154,6 @@ func (l lock) bound(o op) (bool, lock) {
 	return ok, l
 }
 
-// model is the lock as porcupine asks for it.
 func model(names map[string]string) porcupine.Model {
 	return porcupine.Model{
 		Init: func() any { return lock{} },
@@ -180,11 +169,10 @@ func model(names map[string]string) porcupine.Model {
 	}
 }
 
-// searchWithin bounds the search for a linearization of one Deployment's history. A
-// history that is not checked by then counts as a failure.
-const searchWithin = time.Minute
+// searchTimeout bounds the linearizability check of one history. A timeout fails the test.
+const searchTimeout = time.Minute
 
-// linearizable checks a history and, where it is bad, returns porcupine's visualization.
+// linearizable checks a history and also returns the inputs for porcupine's visualization.
 func linearizable(history []porcupine.Operation) (porcupine.CheckResult, porcupine.Model, porcupine.LinearizationInfo) {
 	names := map[string]string{}
 	for _, o := range history {
@@ -193,6 +181,6 @@ func linearizable(history []porcupine.Operation) (porcupine.CheckResult, porcupi
 		}
 	}
 	m := model(names)
-	result, info := porcupine.CheckOperationsVerbose(m, history, searchWithin)
+	result, info := porcupine.CheckOperationsVerbose(m, history, searchTimeout)
 	return result, m, info
 }

@@ -27,14 +27,13 @@ import (
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 )
 
-// proxy stands between one operator and the API server. It records what the operator
-// reads and writes, and makes requests fail. A write that it has let through is
-// carried out even if the operator dies meanwhile.
+// proxy records one operator's API requests and injects faults. A forwarded write completes even if
+// the operator dies in the meantime.
 type proxy struct {
 	operator int
 	recorder *recorder
 	faults   *faults
-	// kill ends the operator, unless it must live; it says whether it did.
+	// kill tries to kill the operator and reports whether it did.
 	kill func() bool
 
 	server    *httptest.Server
@@ -47,15 +46,14 @@ func newProxy(t *testing.T, operator int, r *recorder, f *faults, api *rest.Conf
 	t.Helper()
 	upstream, err := url.Parse(api.Host)
 	require.NoError(t, err)
-	// The operator's own credentials pass through; only the trust in the API server
-	// is the proxy's.
+	// Use an anonymous transport so that the operator's own credentials pass through.
 	transport, err := rest.TransportFor(rest.AnonymousClientConfig(api))
 	require.NoError(t, err)
 	p := &proxy{operator: operator, recorder: r, faults: f, transport: transport, upstream: upstream}
 	p.pass = &httputil.ReverseProxy{
 		Rewrite:       func(r *httputil.ProxyRequest) { r.SetURL(upstream) },
 		Transport:     transport,
-		FlushInterval: -1, // a watch's events go out as they come
+		FlushInterval: -1, // do not buffer watch events
 		ErrorHandler:  func(http.ResponseWriter, *http.Request, error) { panic(http.ErrAbortHandler) },
 	}
 	p.server = httptest.NewUnstartedServer(p)
@@ -71,7 +69,6 @@ func newProxy(t *testing.T, operator int, r *recorder, f *faults, api *rest.Conf
 // resourcePath is the path of a namespaced resource, an object or its subresource.
 var resourcePath = regexp.MustCompile(`^/apis?(?:/([a-z0-9.-]+))?/v[a-z0-9]+/namespaces/([^/]+)/([a-z]+)(?:/([^/]+))?(?:/([a-z]+))?$`)
 
-// request is what an operator asks for.
 type request struct {
 	method, group, namespace, resource, name, subresource string
 }
@@ -84,10 +81,8 @@ func parse(r *http.Request) (request, bool) {
 	return request{r.Method, parts[1], parts[2], parts[3], parts[4], parts[5]}, true
 }
 
-// scale says that it is for a Deployment's scale.
-func (r request) scale() bool { return r.resource == "deployments" && r.subresource == "scale" }
+func (r request) isScale() bool { return r.resource == "deployments" && r.subresource == "scale" }
 
-// String is the request without the operator that made it.
 func (r request) String() string {
 	return strings.Join([]string{r.method, r.group, r.namespace, r.resource, r.name, r.subresource}, " ")
 }
@@ -96,13 +91,13 @@ func (r request) key() types.NamespacedName {
 	return types.NamespacedName{Namespace: r.namespace, Name: r.name}
 }
 
-// bindingSpec says that a binding's spec is written.
-func (r request) bindingSpec() bool {
+// isBindingWrite reports whether the request writes a binding's spec.
+func (r request) isBindingWrite() bool {
 	return r.resource == "scalebindings" && r.subresource == "" && (r.method == http.MethodPost || r.method == http.MethodPut)
 }
 
-// ServeHTTP passes a request on, or not. What is not for one namespace passes: the
-// operator's caches, and its start.
+// ServeHTTP injects faults into namespaced requests. Watches and cluster-wide requests, which the
+// operator needs for its caches and startup, pass through.
 func (p *proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	req, ok := parse(r)
 	if !ok {
@@ -115,52 +110,51 @@ func (p *proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	f := p.fault(req, body)
 	if f.kind == killBefore || f.kind == killAfter {
-		p.killing(w, r, req, body, f)
+		p.serveAndKill(w, r, req, body, f)
 		return
 	}
-	after(r.Context(), f.delay)
+	sleep(r.Context(), f.delay)
 	if f.kind != "" {
-		p.faults.happened(f.kind)
+		p.faults.recordInjected(f.kind)
 	}
 	switch f.kind {
 	case refusal:
-		answer(w, f.status, metav1.StatusReasonInternalError)
+		writeStatus(w, f.status, metav1.StatusReasonInternalError)
 	case stall:
-		answer(w, http.StatusGatewayTimeout, metav1.StatusReasonTimeout)
+		writeStatus(w, http.StatusGatewayTimeout, metav1.StatusReasonTimeout)
 	case conflict:
 		if req.method == http.MethodPost {
-			answer(w, http.StatusConflict, metav1.StatusReasonAlreadyExists)
+			writeStatus(w, http.StatusConflict, metav1.StatusReasonAlreadyExists)
 		} else {
-			answer(w, http.StatusConflict, metav1.StatusReasonConflict)
+			writeStatus(w, http.StatusConflict, metav1.StatusReasonConflict)
 		}
 	case drop:
 		panic(http.ErrAbortHandler)
 	case loss:
-		p.exchange(r, req, body)
+		p.forward(r, req, body)
 		panic(http.ErrAbortHandler)
 	default:
-		send(w, p.exchange(r, req, body))
+		send(w, p.forward(r, req, body))
 	}
 }
 
-// fault decides what goes wrong with a request. Claims fail more often than others.
-// A scale write is often slow, so that what was looked up right before it has time to
-// change.
+// fault picks the fault for a request. Claims fail more often than other requests. Scale writes are
+// often delayed so that the preceding reads can go stale.
 func (p *proxy) fault(req request, body []byte) fault {
-	what := req.String() + " " + created(req, body)
+	what := req.String() + " " + bindingName(req, body)
 	switch {
-	case req.bindingSpec():
-		return p.faults.of(what, slices.Concat(bindingWrite, anyRequest)...)
-	case req.scale() && req.method == http.MethodPut:
-		return p.faults.slowly(what, anyRequest...)
+	case req.isBindingWrite():
+		return p.faults.next(what, slices.Concat(bindingWrite, anyRequest)...)
+	case req.isScale() && req.method == http.MethodPut:
+		return p.faults.nextSlow(what, anyRequest...)
 	}
-	return p.faults.of(what, anyRequest...)
+	return p.faults.next(what, anyRequest...)
 }
 
-// created is the name in a created binding, so that the fault of a claim does not
-// depend on what else is created in the namespace.
-func created(req request, body []byte) string {
-	if !req.bindingSpec() {
+// bindingName reads the name from the request body, so that a claim's fault does not depend on other
+// creates in the namespace.
+func bindingName(req request, body []byte) string {
+	if !req.isBindingWrite() {
 		return ""
 	}
 	var b v1alpha1.ScaleBinding
@@ -170,22 +164,22 @@ func created(req request, body []byte) string {
 	return b.Name
 }
 
-// killing ends the operator in the middle of a claim.
-func (p *proxy) killing(w http.ResponseWriter, r *http.Request, req request, body []byte, f fault) {
+// serveAndKill kills the operator before or after forwarding its binding write.
+func (p *proxy) serveAndKill(w http.ResponseWriter, r *http.Request, req request, body []byte, f fault) {
 	if f.kind == killBefore && p.kill() {
-		p.faults.happened(f.kind)
+		p.faults.recordInjected(f.kind)
 		panic(http.ErrAbortHandler)
 	}
-	response := p.exchange(r, req, body)
+	response := p.forward(r, req, body)
 	if f.kind == killAfter && p.kill() {
-		p.faults.happened(f.kind)
+		p.faults.recordInjected(f.kind)
 		panic(http.ErrAbortHandler)
 	}
 	send(w, response)
 }
 
-// after returns when d has passed or the request is given up.
-func after(ctx context.Context, d time.Duration) {
+// sleep returns early if ctx is canceled.
+func sleep(ctx context.Context, d time.Duration) {
 	if d <= 0 {
 		return
 	}
@@ -197,8 +191,8 @@ func after(ctx context.Context, d time.Duration) {
 	}
 }
 
-// answer is an API server's own error.
-func answer(w http.ResponseWriter, code int, reason metav1.StatusReason) {
+// writeStatus writes an error in the API server's format.
+func writeStatus(w http.ResponseWriter, code int, reason metav1.StatusReason) {
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(code)
 	_ = json.NewEncoder(w).Encode(metav1.Status{
@@ -207,7 +201,7 @@ func answer(w http.ResponseWriter, code int, reason metav1.StatusReason) {
 	})
 }
 
-// response is an answer that was read whole.
+// response is a fully buffered HTTP response.
 type response struct {
 	code   int
 	header http.Header
@@ -223,44 +217,43 @@ func send(w http.ResponseWriter, r *response) {
 	}
 	w.Header().Del("Content-Length")
 	w.WriteHeader(r.code)
-	_, _ = w.Write(r.body) //nolint:gosec // what the API server answered goes to the operator, which is no browser
+	_, _ = w.Write(r.body) //nolint:gosec // the client is the operator, not a browser
 }
 
-// exchange lets the API server answer, whatever becomes of the operator, and records
-// what that says. It gives nil if there is no answer.
-func (p *proxy) exchange(r *http.Request, req request, body []byte) *response {
+// forward sends the request upstream and records the result, even if the operator disconnects. It
+// returns nil on a transport error.
+func (p *proxy) forward(r *http.Request, req request, body []byte) *response {
 	out := r.Clone(context.WithoutCancel(r.Context()))
 	out.URL.Scheme, out.URL.Host, out.Host, out.RequestURI = p.upstream.Scheme, p.upstream.Host, "", ""
 	out.Body, out.ContentLength = io.NopCloser(bytes.NewReader(body)), int64(len(body))
-	out.Header.Del("Accept-Encoding") // the transport's own is undone by it
+	out.Header.Del("Accept-Encoding") // let the transport handle compression
 	out.Header.Del("Connection")
 	call := p.recorder.now()
-	answered, err := p.transport.RoundTrip(out)
+	resp, err := p.transport.RoundTrip(out)
 	if err != nil {
 		return nil
 	}
-	defer answered.Body.Close()
-	content, err := io.ReadAll(answered.Body)
+	defer resp.Body.Close()
+	content, err := io.ReadAll(resp.Body)
 	if err != nil {
 		return nil
 	}
-	p.record(req, span{call, p.recorder.now()}, answered.StatusCode, content)
-	return &response{answered.StatusCode, answered.Header, content}
+	p.record(req, span{call, p.recorder.now()}, resp.StatusCode, content)
+	return &response{resp.StatusCode, resp.Header, content}
 }
 
-// record keeps what the checks need to know.
 func (p *proxy) record(req request, s span, code int, content []byte) {
 	switch {
 	case req.resource == "scalebindings" && req.subresource == "":
 		p.recordBinding(req, s, code, content)
 	case req.resource == "horizontalpodautoscalers" && req.name == "" && code == http.StatusOK:
-		p.recorder.sawHPAList(req.namespace, s)
-	case req.scale() && req.method == http.MethodGet && code == http.StatusOK:
-		p.recorder.sawScaleRead(req.key())
-	case req.scale() && req.method == http.MethodPut && code == http.StatusOK:
+		p.recorder.observeHPAList(req.namespace, s)
+	case req.isScale() && req.method == http.MethodGet && code == http.StatusOK:
+		p.recorder.observeScaleRead(req.key())
+	case req.isScale() && req.method == http.MethodPut && code == http.StatusOK:
 		var scale autoscalingv1.Scale
 		decode(content, &scale)
-		p.recorder.on(req.key(), func(t *target) {
+		p.recorder.update(req.key(), func(t *target) {
 			t.scales = append(t.scales, scaleWrite{s, p.operator, scale.Spec.Replicas, revision(&scale)})
 			p.recorder.notify()
 		})
@@ -273,20 +266,20 @@ func (p *proxy) recordBinding(req request, s span, code int, content []byte) {
 		decode(content, &b)
 	}
 	switch {
-	case req.bindingSpec() && b.Name != "":
+	case req.isBindingWrite() && b.Name != "":
 		w := bindWrite{span: s, owner: b.Spec.OwnerUID, epoch: b.Spec.Epoch}
 		if b.Spec.OwnerRef != nil {
 			w.name = b.Spec.OwnerRef.Name
 		}
-		p.recorder.on(nameOf(&b), func(t *target) { t.binds = append(t.binds, w); p.recorder.notify() })
+		p.recorder.update(nameOf(&b), func(t *target) { t.binds = append(t.binds, w); p.recorder.notify() })
 	case req.method == http.MethodGet && req.name != "" && (code == http.StatusOK || code == http.StatusNotFound):
-		p.recorder.on(req.key(), func(t *target) {
-			t.looks[p.operator] = append(t.looks[p.operator], look{s, b.Spec.OwnerUID, b.Spec.Epoch})
+		p.recorder.update(req.key(), func(t *target) {
+			t.reads[p.operator] = append(t.reads[p.operator], bindingRead{s, b.Spec.OwnerUID, b.Spec.Epoch})
 		})
 	}
 }
 
-// codec reads what the API server answers, JSON or protobuf.
+// codec decodes both JSON and protobuf.
 var codec = func() runtime.Decoder {
 	known := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{scheme.AddToScheme, v1alpha1.AddToScheme} {
@@ -299,6 +292,6 @@ var codec = func() runtime.Decoder {
 
 func decode(content []byte, into runtime.Object) {
 	if _, _, err := codec.Decode(content, nil, into); err != nil {
-		panic("an answer of the API server cannot be read: " + err.Error())
+		panic("decoding the API server response: " + err.Error())
 	}
 }

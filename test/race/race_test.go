@@ -28,20 +28,17 @@ import (
 )
 
 const (
-	// roundsEnv sets how many rounds of each scenario are run, seedEnv what chance
-	// begins with.
+	// roundsEnv sets the number of rounds per scenario, and seedEnv the random seed.
 	roundsEnv, seedEnv = "RACE_ROUNDS", "RACE_SEED"
-	shortRounds        = 40
-	// roundWithin is each round's deadline: the grace of a claim whose owner was not
-	// stored (45 s), the lease of a leader that was killed (25 s), its heir's first
-	// evaluations and their back-off, and as much again for a slow machine.
-	roundWithin = 3 * time.Minute
-	// tooMany failures end the run.
-	tooMany = 5
+	defaultRounds      = 40
+	// roundTimeout covers the grace period of an orphaned claim (45 s), a killed leader's lease (25 s),
+	// and the next leader's first evaluations with backoff, doubled for slow machines.
+	roundTimeout = 3 * time.Minute
+	// maxFailures is the number of failed rounds that aborts the run.
+	maxFailures = 5
 )
 
-// tally counts what happened, and how long rounds took.
-type tally struct {
+type stats struct {
 	mu     sync.Mutex
 	counts map[string]int
 	times  map[string][]time.Duration
@@ -50,40 +47,38 @@ type tally struct {
 	failed int
 }
 
-func (c *tally) add(f func()) {
+func (c *stats) add(f func()) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	f()
 }
 
-// run is an environment with its rounds.
 type run struct {
 	*testEnv
-	tally tally
+	stats stats
 }
 
-// TestFC30_OneOwnerWhateverGoesWrong runs the races beside one another, each worker
-// in a namespace of its own.
+// TestFC30_OneOwnerWhateverGoesWrong runs the scenarios concurrently, with one namespace per worker.
 func TestFC30_OneOwnerWhateverGoesWrong(t *testing.T) {
-	rounds, seed := fromEnv(t, roundsEnv, shortRounds), uint64(fromEnv(t, seedEnv, 1)) //nolint:gosec // any number will do
+	rounds, seed := fromEnv(t, roundsEnv, defaultRounds), uint64(fromEnv(t, seedEnv, 1)) //nolint:gosec // any number will do
 	t.Logf("%s=%d %s=%d: %d scenarios", roundsEnv, rounds, seedEnv, seed, len(scenarios))
 	w := startTestEnv(t, seed)
-	r := &run{testEnv: w, tally: tally{counts: map[string]int{}, times: map[string][]time.Duration{}}}
-	w.count = func(o outcome) { r.tally.add(func() { r.tally.counts[string(o)]++ }) }
+	r := &run{testEnv: w, stats: stats{counts: map[string]int{}, times: map[string][]time.Duration{}}}
+	w.count = func(o outcome) { r.stats.add(func() { r.stats.counts[string(o)]++ }) }
 	began := time.Now()
-	r.all(rounds)
+	r.runRounds(rounds)
 	r.report(time.Since(began))
-	if r.tally.failed == 0 {
-		r.everyWriteWasSeen()
-		r.somethingWentWrong(rounds)
+	if r.stats.failed == 0 {
+		r.assertAllWritesRecorded()
+		r.assertFaultsInjected(rounds)
 	}
 }
 
-func fromEnv(t *testing.T, name string, otherwise int) int {
+func fromEnv(t *testing.T, name string, fallback int) int {
 	t.Helper()
 	text := os.Getenv(name)
 	if text == "" {
-		return otherwise
+		return fallback
 	}
 	n, err := strconv.Atoi(text)
 	require.NoError(t, err, "%s must be a number", name)
@@ -91,8 +86,7 @@ func fromEnv(t *testing.T, name string, otherwise int) int {
 	return n
 }
 
-// all runs the rounds of all scenarios.
-func (r *run) all(rounds int) {
+func (r *run) runRounds(rounds int) {
 	ctx, cancel := context.WithCancelCause(r.Context())
 	defer cancel(nil)
 	type job struct{ scenario, number int }
@@ -104,9 +98,9 @@ func (r *run) all(rounds int) {
 		workers.Go(func() {
 			for j := range jobs {
 				if !r.round(ctx, j.scenario, j.number, namespace) {
-					r.tally.add(func() {
-						r.tally.failed++
-						if r.tally.failed == tooMany {
+					r.stats.add(func() {
+						r.stats.failed++
+						if r.stats.failed == maxFailures {
 							cancel(errors.New("too many rounds failed"))
 						}
 					})
@@ -129,9 +123,9 @@ func (r *run) all(rounds int) {
 	workers.Wait()
 }
 
-// round runs one round and checks it.
+// round runs one round and reports whether it passed.
 func (r *run) round(parent context.Context, scenario, number int, namespace string) bool {
-	ctx, cancel := context.WithTimeoutCause(parent, roundWithin, fmt.Errorf("%s are over", roundWithin))
+	ctx, cancel := context.WithTimeoutCause(parent, roundTimeout, fmt.Errorf("timed out after %s", roundTimeout))
 	defer cancel()
 	s := scenarios[scenario]
 	o := &round{
@@ -141,12 +135,12 @@ func (r *run) round(parent context.Context, scenario, number int, namespace stri
 	began := time.Now()
 	err := s.run(o)
 	if err == nil {
-		err = o.end()
+		err = o.cleanup()
 	}
 	if parent.Err() != nil {
-		return true // given up for the sake of others, which have failed
+		return true // canceled because other rounds failed
 	}
-	r.tally.add(func() { r.tally.times[s.name] = append(r.tally.times[s.name], time.Since(began)) })
+	r.stats.add(func() { r.stats.times[s.name] = append(r.stats.times[s.name], time.Since(began)) })
 	ok := err == nil
 	for _, key := range o.targets {
 		ok = r.checkTarget(o, key, err) && ok
@@ -154,17 +148,16 @@ func (r *run) round(parent context.Context, scenario, number int, namespace stri
 	return ok
 }
 
-// checkTarget checks the record of one of a round's Deployments.
 func (r *run) checkTarget(o *round, key types.NamespacedName, failure error) bool {
-	record := r.recorder.ends(key)
+	record := r.recorder.untrack(key)
 	v := checkRecord(key, record, r.recorder.lastHPAList)
 	result, m, info := linearizable(v.history)
 	if failure == nil {
-		v.settled(record)
+		v.checkReleased(record)
 	}
-	r.tally.add(func() {
-		r.tally.late = append(r.tally.late, prefixed(key.Name, v.late)...)
-		r.tally.writes += v.writes
+	r.stats.add(func() {
+		r.stats.late = append(r.stats.late, prefixed(key.Name, v.late)...)
+		r.stats.writes += v.writes
 	})
 	if result == porcupine.Ok && len(v.problems) == 0 && failure == nil {
 		return true
@@ -174,7 +167,7 @@ func (r *run) checkTarget(o *round, key types.NamespacedName, failure error) boo
 		r.Errorf("drawing the history: %v", err)
 	}
 	r.Errorf("seed %d, scenario %s, round %d, Deployment %s:\nthe round: %v\nlinearizable: %s\nproblems:\n  %s\nlate writes:\n  %s\nhistory (drawn in %s):\n%sbinding:\n%s",
-		r.seed, o.scenario, o.number, key, failure, result, strings.Join(v.problems, "\n  "), strings.Join(v.late, "\n  "), path, timeline(v.history), seen(record))
+		r.seed, o.scenario, o.number, key, failure, result, strings.Join(v.problems, "\n  "), strings.Join(v.late, "\n  "), path, timeline(v.history), formatEvents(record))
 	return false
 }
 
@@ -186,8 +179,8 @@ func prefixed(name string, lines []string) []string {
 	return out
 }
 
-// seen is what the watch saw of a Deployment and its binding.
-func seen(t *target) string {
+// formatEvents lists the watch events of a Deployment and its binding.
+func formatEvents(t *target) string {
 	var b strings.Builder
 	for _, s := range t.bindings {
 		fmt.Fprintf(&b, "  %d: epoch %d owner %q [%.8s] target [%.8s] confirmed %v pending %v deleted %v\n",
@@ -199,13 +192,12 @@ func seen(t *target) string {
 	return b.String()
 }
 
-// report tells what the run was made of.
 func (r *run) report(took time.Duration) {
-	r.tally.mu.Lock()
-	defer r.tally.mu.Unlock()
+	r.stats.mu.Lock()
+	defer r.stats.mu.Unlock()
 	total := 0
 	for _, s := range scenarios {
-		times := r.tally.times[s.name]
+		times := r.stats.times[s.name]
 		if len(times) == 0 {
 			continue
 		}
@@ -215,23 +207,23 @@ func (r *run) report(took time.Duration) {
 			times[len(times)/2].Round(time.Millisecond), times[len(times)*99/100].Round(time.Millisecond), times[len(times)-1].Round(time.Millisecond))
 	}
 	r.Logf("%d rounds in %s: %s a round; %d scale writes; answers: %v", total, took.Round(time.Second),
-		(took / time.Duration(max(total, 1))).Round(time.Millisecond), r.tally.writes, r.tally.counts)
+		(took / time.Duration(max(total, 1))).Round(time.Millisecond), r.stats.writes, r.stats.counts)
 	r.Logf("faults: %s; admissions answered by each operator: %d, %d", r.faults,
 		r.forwarder.served[0].Load(), r.forwarder.served[1].Load())
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, o := range r.operators {
-		r.Logf("operator %d: started %d times, killed %d times, ended by itself %d times", o.index, o.starts, o.kills, o.ends)
+		r.Logf("operator %d: started %d times, killed %d times, exited on its own %d times", o.index, o.starts, o.kills, o.ends)
 	}
-	r.Logf("%d writes were under way when the Deployment changed hands, and stored before the next holder was confirmed", len(r.tally.late))
-	for _, line := range r.tally.late {
+	r.Logf("%d writes were in flight during an owner change and stored before the next owner was confirmed", len(r.stats.late))
+	for _, line := range r.stats.late {
 		r.Log("  " + line)
 	}
 }
 
-// everyWriteWasSeen holds the record against the API server's own: whatever was
-// written to a scale was seen, and it was the operators alone who wrote.
-func (r *run) everyWriteWasSeen() {
+// assertAllWritesRecorded checks against the audit log that the recorder saw every scale write and
+// that only the operators wrote.
+func (r *run) assertAllWritesRecorded() {
 	r.Helper()
 	requests, err := r.controlPlane.Writes(r.Context(), "")
 	require.NoError(r, err)
@@ -240,25 +232,25 @@ func (r *run) everyWriteWasSeen() {
 		if q.Resource != "deployments" || q.Subresource != "scale" || q.Code != http.StatusOK {
 			continue
 		}
-		assert.Equal(r, env.OperatorUser, q.User, "who wrote the scale of %s/%s", q.Namespace, q.Name)
+		assert.Equal(r, env.OperatorUser, q.User, "user that wrote the scale of %s/%s", q.Namespace, q.Name)
 		audited[types.NamespacedName{Namespace: q.Namespace, Name: q.Name}]++
 	}
-	_, _ = r.recorder.seen(func() bool {
-		assert.Equal(r, audited, r.recorder.stored, "the API server's log of scale writes, and what the watch saw")
+	_, _ = r.recorder.check(func() bool {
+		assert.Equal(r, audited, r.recorder.stored, "scale writes in the audit log must match the watch")
 		return true
 	})
 }
 
-// somethingWentWrong: a run in which nothing did would prove nothing.
-func (r *run) somethingWentWrong(rounds int) {
+// assertFaultsInjected guards against a run that passes only because it hit no faults or races.
+func (r *run) assertFaultsInjected(rounds int) {
 	r.Helper()
 	for _, kind := range []faultKind{refusal, stall, drop, loss, conflict} {
-		assert.Positive(r, r.faults.counted(kind), "faults of the kind %q", kind)
+		assert.Positive(r, r.faults.injected(kind), "faults of the kind %q", kind)
 	}
 	for i := range r.operators {
 		assert.Positive(r, r.forwarder.served[i].Load(), "admissions that operator %d answered", i)
 	}
-	assert.Positive(r, r.faults.counted(killBefore)+r.faults.counted(killAfter), "operators killed in the middle of a claim")
-	assert.GreaterOrEqual(r, r.tally.counts[string(refusedHeld)], rounds, "refusals that name a holder")
-	assert.Positive(r, r.tally.counts["both stored"]+r.tally.counts["HPA refused"]+r.tally.counts[string(refusedForHPA)], "meetings with an HPA")
+	assert.Positive(r, r.faults.injected(killBefore)+r.faults.injected(killAfter), "operators killed in the middle of a claim")
+	assert.GreaterOrEqual(r, r.stats.counts[string(refusedHeld)], rounds, "refusals that name a holder")
+	assert.Positive(r, r.stats.counts["both stored"]+r.stats.counts["HPA refused"]+r.stats.counts[string(refusedForHPA)], "races with an HPA")
 }

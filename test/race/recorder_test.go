@@ -15,20 +15,20 @@ import (
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 )
 
-// span is when something began and ended, in nanoseconds since the recorder began.
-// One clock for all observers makes their observations comparable.
+// span is a start and end time in nanoseconds since the recorder started. All observers share this
+// clock so that their spans are comparable.
 type span struct{ call, ret int64 }
 
-// clientOp is what a client asked and was told. The AutoScaler is given by its label
-// (see candidate), because its UID may not be known yet.
+// clientOp is a client request and its result. It identifies the AutoScaler by its candidate label,
+// because the UID may not be known yet.
 type clientOp struct {
 	span
 	op
 	label string
 }
 
-// look is a live reading of a binding by an operator, or of a namespace's HPAs.
-type look struct {
+// bindingRead is an operator's live read of a binding.
+type bindingRead struct {
 	span
 	owner types.UID
 	epoch int64
@@ -50,9 +50,9 @@ type scaleWrite struct {
 	revision uint64
 }
 
-// bindingAt is a binding as the watch saw it. Revisions are those of the one etcd
-// behind all resources: they order everything that was ever stored.
-type bindingAt struct {
+// bindingEvent is a binding as seen by the watch. All resources share one etcd, so revisions are
+// totally ordered.
+type bindingEvent struct {
 	revision  uint64
 	owner     types.UID
 	name      string
@@ -63,8 +63,8 @@ type bindingAt struct {
 	deleted   bool
 }
 
-// deploymentAt is a Deployment's replica count as the watch saw it.
-type deploymentAt struct {
+// deploymentEvent is a Deployment's replica count as the watch saw it.
+type deploymentEvent struct {
 	revision uint64
 	uid      types.UID
 	replicas int32
@@ -72,28 +72,26 @@ type deploymentAt struct {
 	deleted  bool
 }
 
-// candidate is an AutoScaler of a race, known by a label before it has a UID. No two
-// of a Deployment want the same replica count: a stored count tells for whom it was
-// written.
+// candidate is an AutoScaler in a race, identified by a label until it has a UID. Candidates for one
+// Deployment request distinct replica counts, so a stored count identifies its author.
 type candidate struct {
 	label, name string
 	uid         types.UID
 	counts      []int32
 }
 
-// target is everything that is known of one Deployment.
+// target is the record of one Deployment.
 type target struct {
 	ops    []clientOp
-	looks  map[int][]look // by operator
+	reads  map[int][]bindingRead // by operator
 	binds  []bindWrite
 	scales []scaleWrite
-	// aboutToWrite counts the readings of the scale, which operators do right before
-	// they write.
-	aboutToWrite int
-	bindings     []bindingAt
-	deployments  []deploymentAt
-	candidates   []*candidate
-	// quiet are the times in which nothing may be written.
+	// scaleReads signals an imminent write, because operators read the scale just before writing.
+	scaleReads  int
+	bindings    []bindingEvent
+	deployments []deploymentEvent
+	candidates  []*candidate
+	// quiet lists the spans in which no scale write is allowed.
 	quiet []span
 }
 
@@ -104,9 +102,9 @@ type recorder struct {
 
 	mu      sync.Mutex
 	targets map[types.NamespacedName]*target
-	// hpaLooks are the live lists of HPAs that succeeded, by namespace.
-	hpaLooks map[string][]span
-	// autoscalers are as the watch last saw them.
+	// hpaLists are the live lists of HPAs that succeeded, by namespace.
+	hpaLists map[string][]span
+	// autoscalers holds the last observed version of each AutoScaler.
 	autoscalers map[types.NamespacedName]*v1alpha1.AutoScaler
 	// stored counts the scale writes that the watch saw, by Deployment.
 	stored map[types.NamespacedName]int
@@ -116,7 +114,7 @@ type recorder struct {
 
 func newRecorder() *recorder {
 	return &recorder{
-		begin: time.Now(), targets: map[types.NamespacedName]*target{}, hpaLooks: map[string][]span{},
+		begin: time.Now(), targets: map[types.NamespacedName]*target{}, hpaLists: map[string][]span{},
 		autoscalers: map[types.NamespacedName]*v1alpha1.AutoScaler{}, stored: map[types.NamespacedName]int{},
 		changed: make(chan struct{}),
 	}
@@ -124,8 +122,8 @@ func newRecorder() *recorder {
 
 func (r *recorder) now() int64 { return time.Since(r.begin).Nanoseconds() }
 
-// on changes what is known of a Deployment that a round is about.
-func (r *recorder) on(key types.NamespacedName, change func(*target)) {
+// update changes a Deployment's record under the lock. It ignores untracked Deployments.
+func (r *recorder) update(key types.NamespacedName, change func(*target)) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if t := r.targets[key]; t != nil {
@@ -133,15 +131,14 @@ func (r *recorder) on(key types.NamespacedName, change func(*target)) {
 	}
 }
 
-// begins starts the record of a Deployment.
-func (r *recorder) begins(key types.NamespacedName) {
+func (r *recorder) track(key types.NamespacedName) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.targets[key] = &target{looks: map[int][]look{}}
+	r.targets[key] = &target{reads: map[int][]bindingRead{}}
 }
 
-// ends gives the record of a Deployment and forgets it.
-func (r *recorder) ends(key types.NamespacedName) *target {
+// untrack removes and returns a Deployment's record.
+func (r *recorder) untrack(key types.NamespacedName) *target {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	t := r.targets[key]
@@ -149,49 +146,48 @@ func (r *recorder) ends(key types.NamespacedName) *target {
 	return t
 }
 
-// register makes a candidate known to the Deployments that it may ask for.
+// register adds a candidate to the record of each Deployment it may target.
 func (r *recorder) register(c *candidate, keys ...types.NamespacedName) {
 	for _, key := range keys {
-		r.on(key, func(t *target) { t.candidates = append(t.candidates, c) })
+		r.update(key, func(t *target) { t.candidates = append(t.candidates, c) })
 	}
 }
 
-// identify gives a candidate the UID under which it was stored.
-func (r *recorder) identify(c *candidate, uid types.UID) {
+func (r *recorder) setUID(c *candidate, uid types.UID) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	c.uid = uid
 }
 
-// counts adds a count that a candidate may want from now on.
-func (r *recorder) counts(c *candidate, count int32) {
+// addCount adds a replica count that the candidate may request from now on.
+func (r *recorder) addCount(c *candidate, count int32) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	c.counts = append(c.counts, count)
 }
 
-// asked records a client's operation that began at call and has just ended.
-func (r *recorder) asked(key types.NamespacedName, call int64, label string, o op) {
+// recordOp records a client's operation that began at call and has just ended.
+func (r *recorder) recordOp(key types.NamespacedName, call int64, label string, o op) {
 	s := span{call, r.now()}
-	r.on(key, func(t *target) { t.ops = append(t.ops, clientOp{s, o, label}) })
+	r.update(key, func(t *target) { t.ops = append(t.ops, clientOp{s, o, label}) })
 }
 
-func (r *recorder) sawScaleRead(key types.NamespacedName) {
-	r.on(key, func(t *target) { t.aboutToWrite++; r.notify() })
+func (r *recorder) observeScaleRead(key types.NamespacedName) {
+	r.update(key, func(t *target) { t.scaleReads++; r.notify() })
 }
 
-func (r *recorder) sawHPAList(namespace string, s span) {
+func (r *recorder) observeHPAList(namespace string, s span) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.hpaLooks[namespace] = append(r.hpaLooks[namespace], s)
+	r.hpaLists[namespace] = append(r.hpaLists[namespace], s)
 }
 
-// lastHPAList is the latest live look for HPAs in a namespace that ended by then.
+// lastHPAList returns the namespace's latest live HPA list that completed by the given time.
 func (r *recorder) lastHPAList(namespace string, by int64) (span, bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	var last span
-	for _, s := range r.hpaLooks[namespace] {
+	for _, s := range r.hpaLists[namespace] {
 		if s.ret <= by && s.ret > last.ret {
 			last = s
 		}
@@ -199,15 +195,14 @@ func (r *recorder) lastHPAList(namespace string, by int64) (span, bool) {
 	return last, last.ret > 0
 }
 
-// notify wakes those who wait for the watch. The caller holds the lock.
+// notify wakes all waiters. The caller must hold the lock.
 func (r *recorder) notify() {
 	close(r.changed)
 	r.changed = make(chan struct{})
 }
 
-// sawBinding takes in an event of the watch.
-func (r *recorder) sawBinding(b *v1alpha1.ScaleBinding, deleted bool) {
-	seen := bindingAt{
+func (r *recorder) observeBinding(b *v1alpha1.ScaleBinding, deleted bool) {
+	seen := bindingEvent{
 		revision: revision(b), owner: b.Spec.OwnerUID, epoch: b.Spec.Epoch, targetUID: b.Spec.TargetUID, deleted: deleted,
 		confirmed: !b.Free() && b.Confirmed(b.Spec.TargetUID),
 	}
@@ -215,13 +210,13 @@ func (r *recorder) sawBinding(b *v1alpha1.ScaleBinding, deleted bool) {
 	if b.Spec.OwnerRef != nil {
 		seen.name = b.Spec.OwnerRef.Name
 	}
-	r.on(nameOf(b), func(t *target) { t.bindings = append(t.bindings, seen); r.notify() })
+	r.update(nameOf(b), func(t *target) { t.bindings = append(t.bindings, seen); r.notify() })
 }
 
-func (r *recorder) sawDeployment(d *appsv1.Deployment, deleted bool) {
+func (r *recorder) observeDeployment(d *appsv1.Deployment, deleted bool) {
 	key := nameOf(d)
-	seen := deploymentAt{revision: revision(d), uid: d.UID, replicas: *d.Spec.Replicas, deleted: deleted}
-	r.on(key, func(t *target) {
+	seen := deploymentEvent{revision: revision(d), uid: d.UID, replicas: *d.Spec.Replicas, deleted: deleted}
+	r.update(key, func(t *target) {
 		last := t.deployment()
 		seen.created = last.uid != seen.uid
 		if !seen.created && !deleted && last.replicas == seen.replicas {
@@ -235,7 +230,7 @@ func (r *recorder) sawDeployment(d *appsv1.Deployment, deleted bool) {
 	})
 }
 
-func (r *recorder) sawAutoScaler(a *v1alpha1.AutoScaler, deleted bool) {
+func (r *recorder) observeAutoScaler(a *v1alpha1.AutoScaler, deleted bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.autoscalers[nameOf(a)] = a
@@ -245,19 +240,18 @@ func (r *recorder) sawAutoScaler(a *v1alpha1.AutoScaler, deleted bool) {
 	r.notify()
 }
 
-// seen asks what the watch saw, under the lock, and gives a channel that is closed
-// at the next event.
-func (r *recorder) seen(ask func() bool) (bool, <-chan struct{}) {
+// check evaluates cond under the lock. The returned channel is closed on the next event.
+func (r *recorder) check(cond func() bool) (bool, <-chan struct{}) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return ask(), r.changed
+	return cond(), r.changed
 }
 
 // binding is the binding as last seen. The caller holds the recorder's lock.
-func (t *target) binding() bindingAt { return last(t.bindings) }
+func (t *target) binding() bindingEvent { return last(t.bindings) }
 
 // deployment is the Deployment as last seen.
-func (t *target) deployment() deploymentAt { return last(t.deployments) }
+func (t *target) deployment() deploymentEvent { return last(t.deployments) }
 
 func last[T any](of []T) T {
 	var none T
@@ -267,7 +261,7 @@ func last[T any](of []T) T {
 	return of[len(of)-1]
 }
 
-// complete says whether everything that the watches saw has its record of a proxy.
+// complete reports whether a proxy has recorded every write that the watches observed.
 func (t *target) complete() bool {
 	for _, b := range t.bindings {
 		if !slices.ContainsFunc(t.binds, func(w bindWrite) bool { return w.owner == b.owner && w.epoch == b.epoch }) {
@@ -282,7 +276,7 @@ func (t *target) complete() bool {
 	return true
 }
 
-// author is the candidate that wants a replica count.
+// author returns the candidate that requests the given replica count.
 func (t *target) author(count int32) *candidate {
 	for _, c := range t.candidates {
 		if slices.Contains(c.counts, count) {
@@ -292,7 +286,6 @@ func (t *target) author(count int32) *candidate {
 	return nil
 }
 
-// byLabel finds a candidate.
 func (t *target) byLabel(label string) *candidate {
 	for _, c := range t.candidates {
 		if c.label == label {
@@ -306,7 +299,7 @@ func nameOf(obj metav1.Object) types.NamespacedName {
 	return types.NamespacedName{Namespace: obj.GetNamespace(), Name: obj.GetName()}
 }
 
-// revision is an object's place in the order of storage.
+// revision parses an object's resourceVersion as an etcd revision.
 func revision(obj metav1.Object) uint64 {
 	n, err := strconv.ParseUint(obj.GetResourceVersion(), 10, 64)
 	if err != nil {
@@ -315,7 +308,7 @@ func revision(obj metav1.Object) uint64 {
 	return n
 }
 
-// condition gives an AutoScaler's condition, or an empty one.
+// condition returns the zero value if the condition is not set.
 func condition(a *v1alpha1.AutoScaler, name string) metav1.Condition {
 	if c := meta.FindStatusCondition(a.Status.Conditions, name); c != nil {
 		return *c

@@ -22,7 +22,7 @@ import (
 	"example.com/platform/autoscale-operator/test/builders"
 )
 
-// round is one race. Its objects have names of their own.
+// round is one run of a scenario. Its object names are unique.
 type round struct {
 	*testEnv
 	ctx       context.Context
@@ -33,7 +33,7 @@ type round struct {
 	targets   []types.NamespacedName
 
 	mu sync.Mutex
-	// stored are the candidates that are in storage, with the Deployment each asks for.
+	// stored maps each stored candidate to its target Deployment.
 	stored map[*candidate]types.NamespacedName
 	hpa    *autoscalingv2.HorizontalPodAutoscaler
 }
@@ -47,26 +47,26 @@ const (
 	refusedLine   outcome = "refused: in line"
 	refusedForHPA outcome = "refused: HPA"
 	nameTaken     outcome = "name taken"
-	// unanswered: the operators could not answer; nothing was stored.
-	unanswered outcome = "no answer"
+	// unavailable means that the webhook call failed and nothing was stored.
+	unavailable outcome = "no answer"
 )
 
 // deployment creates a Deployment of one replica and begins its record.
 func (r *round) deployment(suffix string) (types.NamespacedName, error) {
 	key := types.NamespacedName{Namespace: r.namespace, Name: fmt.Sprintf("%s-%05d%s", r.scenario, r.number, suffix)}
-	r.recorder.begins(key)
+	r.recorder.track(key)
 	r.targets = append(r.targets, key)
 	return key, r.client.Create(r.ctx, builders.Deployment(key.Namespace, key.Name, 1))
 }
 
-// candidate makes an AutoScaler known that wants count replicas.
+// candidate registers an AutoScaler that requests count replicas.
 func (r *round) candidate(label string, count int32, keys ...types.NamespacedName) *candidate {
 	c := &candidate{label: label, name: fmt.Sprintf("%s-%05d-%s", r.scenario, r.number, strings.TrimRight(label, "'")), counts: []int32{count}}
 	r.recorder.register(c, keys...)
 	return c
 }
 
-// perReplica is the targetPerReplica that makes count replicas of the demand.
+// perReplica returns the targetPerReplica that yields count replicas.
 func perReplica(count int32) string {
 	return strconv.FormatFloat(demand/(float64(count)-0.5), 'f', 3, 64)
 }
@@ -76,19 +76,19 @@ func (r *round) autoscaler(c *candidate, key types.NamespacedName) *v1alpha1.Aut
 		Metric("load", profileName, perReplica(c.counts[0])).Obj()
 }
 
-// create stores an AutoScaler, trying again as long as nobody answers.
+// create creates an AutoScaler, retrying while admission is unavailable.
 func (r *round) create(c *candidate, key types.NamespacedName, change ...func(*v1alpha1.AutoScaler)) (outcome, error) {
 	made := r.autoscaler(c, key)
 	for _, f := range change {
 		f(made)
 	}
-	return r.persist(func() (outcome, error) {
+	return r.retry(func() (outcome, error) {
 		a, call := made.DeepCopy(), r.recorder.now()
-		result, err := r.told(key, call, r.client.Create(r.ctx, a))
+		result, err := r.classify(key, call, r.client.Create(r.ctx, a))
 		if result == admitted {
-			r.recorder.identify(c, a.UID)
-			r.recorder.asked(key, call, c.label, op{verb: stored, waits: waits(a)})
-			r.keep(c, key)
+			r.recorder.setUID(c, a.UID)
+			r.recorder.recordOp(key, call, c.label, op{verb: stored, waits: waits(a)})
+			r.markStored(c, key)
 		}
 		return result, err
 	})
@@ -97,19 +97,18 @@ func (r *round) create(c *candidate, key types.NamespacedName, change ...func(*v
 // move points an AutoScaler at another Deployment.
 func (r *round) move(c *candidate, from, to types.NamespacedName) (outcome, error) {
 	patch := fmt.Appendf(nil, `{"spec":{"targetRef":{"name":%q}}}`, to.Name)
-	return r.persist(func() (outcome, error) {
+	return r.retry(func() (outcome, error) {
 		a, call := r.autoscaler(c, from), r.recorder.now()
-		result, err := r.told(to, call, r.client.Patch(r.ctx, a, client.RawPatch(types.MergePatchType, patch)))
+		result, err := r.classify(to, call, r.client.Patch(r.ctx, a, client.RawPatch(types.MergePatchType, patch)))
 		if result == admitted {
-			r.recorder.asked(to, call, c.label, op{verb: stored, waits: waits(a)})
-			r.recorder.asked(from, call, c.label, op{verb: gone})
-			r.keep(c, to)
+			r.recorder.recordOp(to, call, c.label, op{verb: stored, waits: waits(a)})
+			r.recorder.recordOp(from, call, c.label, op{verb: gone})
+			r.markStored(c, to)
 		}
 		return result, err
 	})
 }
 
-// remove deletes an AutoScaler.
 func (r *round) remove(c *candidate) error {
 	r.mu.Lock()
 	key := r.stored[c]
@@ -119,65 +118,65 @@ func (r *round) remove(c *candidate) error {
 	if err := r.client.Delete(r.ctx, r.autoscaler(c, key), client.Preconditions{UID: &c.uid}); err != nil {
 		return fmt.Errorf("deleting %s: %w", c.label, err)
 	}
-	r.recorder.asked(key, call, c.label, op{verb: gone})
+	r.recorder.recordOp(key, call, c.label, op{verb: gone})
 	return nil
 }
 
-func (r *round) keep(c *candidate, key types.NamespacedName) {
+func (r *round) markStored(c *candidate, key types.NamespacedName) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.stored[c] = key
 }
 
-// persist tries until there is an answer.
-func (r *round) persist(try func() (outcome, error)) (outcome, error) {
+// retry repeats try while admission is unavailable.
+func (r *round) retry(try func() (outcome, error)) (outcome, error) {
 	for {
 		result, err := try()
 		r.count(result)
-		if err != nil || result != unanswered {
+		if err != nil || result != unavailable {
 			return result, err
 		}
-		after(r.ctx, 100*time.Millisecond)
+		sleep(r.ctx, 100*time.Millisecond)
 		if r.ctx.Err() != nil {
-			return "", r.timedOut("no answer to a client")
+			return "", r.timedOut("admission is unavailable")
 		}
 	}
 }
 
 var (
-	holderNamed  = regexp.MustCompile(`AutoScaler "([^"]+)" already scales`)
-	pendingNamed = regexp.MustCompile(`AutoScaler "([^"]+)" is being created`)
-	earlierNamed = regexp.MustCompile(`AutoScaler "([^"]+)" was created earlier`)
-	hpaNamed     = regexp.MustCompile(`HorizontalPodAutoscaler "([^"]+)" already scales`)
+	ownerPattern   = regexp.MustCompile(`AutoScaler "([^"]+)" already scales`)
+	pendingPattern = regexp.MustCompile(`AutoScaler "([^"]+)" is being created`)
+	earlierPattern = regexp.MustCompile(`AutoScaler "([^"]+)" was created earlier`)
+	hpaPattern     = regexp.MustCompile(`HorizontalPodAutoscaler "([^"]+)" already scales`)
 )
 
-// told sorts the answer to a client, and records a refusal.
-func (r *round) told(key types.NamespacedName, call int64, err error) (outcome, error) {
+// classify maps an API error to an outcome and records refusals.
+func (r *round) classify(key types.NamespacedName, call int64, err error) (outcome, error) {
 	switch {
 	case err == nil:
 		return admitted, nil
 	case apierrors.IsAlreadyExists(err):
 		return nameTaken, nil
 	case apierrors.IsInternalError(err), apierrors.IsTimeout(err), apierrors.IsServerTimeout(err):
-		return unanswered, nil
+		return unavailable, nil
 	}
 	for _, refusal := range []struct {
 		pattern *regexp.Regexp
 		outcome outcome
 		verb    verb
 	}{
-		{holderNamed, refusedHeld, refused}, {pendingNamed, refusedHeld, refusedPending}, {earlierNamed, refusedLine, refusedInLine}, {hpaNamed, refusedForHPA, refusedByHPA},
+		{ownerPattern, refusedHeld, refused}, {pendingPattern, refusedHeld, refusedPending}, {earlierPattern, refusedLine, refusedInLine}, {hpaPattern, refusedForHPA, refusedByHPA},
 	} {
 		if m := refusal.pattern.FindStringSubmatch(err.Error()); m != nil && (apierrors.IsInvalid(err) || apierrors.IsForbidden(err)) {
-			r.recorder.asked(key, call, "", op{verb: refusal.verb, name: m[1]})
+			r.recorder.recordOp(key, call, "", op{verb: refusal.verb, name: m[1]})
 			return refusal.outcome, nil
 		}
 	}
-	return "", fmt.Errorf("an answer that nobody should get: %w", err)
+	return "", fmt.Errorf("unexpected response: %w", err)
 }
 
-// look reads a binding as an independent client.
-func (r *round) look(key types.NamespacedName) error {
+// readBinding reads a binding as an independent client.
+func (r *round) readBinding(key types.NamespacedName) error {
 	var b v1alpha1.ScaleBinding
 	call := r.recorder.now()
 	if err := client.IgnoreNotFound(r.client.Get(r.ctx, key, &b)); err != nil {
@@ -187,14 +186,14 @@ func (r *round) look(key types.NamespacedName) error {
 	if b.Spec.OwnerRef != nil {
 		o.name = b.Spec.OwnerRef.Name
 	}
-	r.recorder.asked(key, call, "", o)
+	r.recorder.recordOp(key, call, "", o)
 	return nil
 }
 
-// await waits until the watch has seen something of a Deployment.
-func (r *round) await(key types.NamespacedName, what string, ask func(*target) bool) error {
+// await blocks until cond is true for a Deployment's record.
+func (r *round) await(key types.NamespacedName, what string, cond func(*target) bool) error {
 	for {
-		ok, changed := r.recorder.seen(func() bool { return ask(r.recorder.targets[key]) })
+		ok, changed := r.recorder.check(func() bool { return cond(r.recorder.targets[key]) })
 		if ok {
 			return nil
 		}
@@ -210,21 +209,20 @@ func (r *round) timedOut(what string) error {
 	return fmt.Errorf("the round's deadline passed: %s: %w", what, context.Cause(r.ctx))
 }
 
-// holds waits until a candidate holds a Deployment, confirmed, and has its count.
-func (r *round) holds(c *candidate, key types.NamespacedName) error {
-	err := r.await(key, c.label+" holds it, and its count is written", func(t *target) bool {
+// awaitOwner waits until c is the confirmed owner and has scaled the Deployment.
+func (r *round) awaitOwner(c *candidate, key types.NamespacedName) error {
+	err := r.await(key, c.label+" owns and scales the Deployment", func(t *target) bool {
 		b := t.binding()
 		return b.owner == c.uid && b.confirmed && t.deployment().replicas == last(c.counts)
 	})
-	return errors.Join(err, r.look(key))
+	return errors.Join(err, r.readBinding(key))
 }
 
-// free waits until nobody holds a Deployment.
-func (r *round) free(key types.NamespacedName) error {
-	return r.await(key, "it is released", func(t *target) bool { return t.binding().owner == "" })
+func (r *round) awaitRelease(key types.NamespacedName) error {
+	return r.await(key, "the binding is released", func(t *target) bool { return t.binding().owner == "" })
 }
 
-// exactlyOne gives the candidate that was admitted, if there is just one.
+// exactlyOne returns the only admitted candidate, or an error.
 func exactlyOne(candidates []*candidate, outcomes []outcome) (*candidate, error) {
 	var winner *candidate
 	for i, c := range candidates {
@@ -241,8 +239,7 @@ func exactlyOne(candidates []*candidate, outcomes []outcome) (*candidate, error)
 	return winner, nil
 }
 
-// atOnce starts all of these together and waits for all.
-func atOnce(all ...func() error) error {
+func concurrently(all ...func() error) error {
 	errs := make([]error, len(all))
 	start := make(chan struct{})
 	var group sync.WaitGroup
@@ -254,9 +251,9 @@ func atOnce(all ...func() error) error {
 	return errors.Join(errs...)
 }
 
-// end removes what is left of the round and waits until all is free. The Deployments
-// go last: then every write that there was has been seen.
-func (r *round) end() error {
+// cleanup deletes the round's objects and waits until the bindings are released. Deployments are
+// deleted last, so observing a deletion means that all earlier writes were observed.
+func (r *round) cleanup() error {
 	var errs []error
 	for c := range r.stored {
 		errs = append(errs, r.remove(c))
@@ -265,18 +262,17 @@ func (r *round) end() error {
 		errs = append(errs, client.IgnoreNotFound(r.client.Delete(r.ctx, r.hpa)))
 	}
 	for _, key := range r.targets {
-		errs = append(errs, r.free(key), r.look(key),
+		errs = append(errs, r.awaitRelease(key), r.readBinding(key),
 			r.client.Delete(r.ctx, builders.Deployment(key.Namespace, key.Name, 0)),
-			r.await(key, "its deletion is seen", func(t *target) bool { return t.deployment().deleted }))
+			r.await(key, "the deletion is observed", func(t *target) bool { return t.deployment().deleted }))
 	}
-	return errors.Join(append(errs, r.recorded())...)
+	return errors.Join(append(errs, r.awaitRecorded())...)
 }
 
-// recorded waits until the proxies have recorded what the watches saw: those may be
-// first to know of a write.
-func (r *round) recorded() error {
+// awaitRecorded waits for the proxies to catch up, because a watch may see a write first.
+func (r *round) awaitRecorded() error {
 	for _, key := range r.targets {
-		if err := r.await(key, "all that the watches saw was written through a proxy", (*target).complete); err != nil {
+		if err := r.await(key, "the proxies record every observed write", (*target).complete); err != nil {
 			return err
 		}
 	}

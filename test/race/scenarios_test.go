@@ -16,20 +16,20 @@ import (
 	"example.com/platform/autoscale-operator/test/builders"
 )
 
-// scenarios are the races, by the first part of their objects' names.
+// Each scenario's name is the prefix of its object names.
 var scenarios = []struct {
 	name string
 	run  func(*round) error
 }{
 	{"pair", (*round).pair},
 	{"hpa", (*round).withHPA},
-	{"move", (*round).moved},
-	{"again", (*round).deletedAndCreated},
-	{"wait", (*round).handedOver},
+	{"move", (*round).retarget},
+	{"again", (*round).recreate},
+	{"wait", (*round).handover},
 }
 
-// pair: two or three AutoScalers are created at once for one Deployment. Exactly one
-// is admitted; the others are told by whom the Deployment is held.
+// pair creates two or three AutoScalers concurrently for one Deployment. Exactly one must be admitted,
+// and the refusals must name the owner.
 func (r *round) pair() error {
 	key, err := r.deployment("")
 	if err != nil {
@@ -41,19 +41,18 @@ func (r *round) pair() error {
 	for i, c := range candidates {
 		creations = append(creations, func() (err error) { outcomes[i], err = r.create(c, key); return err })
 	}
-	if err := atOnce(append(creations, func() error { return r.look(key) })...); err != nil {
+	if err := concurrently(append(creations, func() error { return r.readBinding(key) })...); err != nil {
 		return err
 	}
 	winner, err := exactlyOne(candidates, outcomes)
 	if err != nil {
 		return err
 	}
-	return r.holds(winner, key)
+	return r.awaitOwner(winner, key)
 }
 
-// withHPA: an AutoScaler and an HPA are created at once. Either is refused for the
-// other's sake, or both are stored: then the AutoScaler says so and writes nothing
-// until the HPA is gone.
+// withHPA creates an AutoScaler and an HPA concurrently. Either one is refused, or both are stored and
+// the AutoScaler reports the conflict and does not scale until the HPA is deleted.
 func (r *round) withHPA() error {
 	key, err := r.deployment("")
 	if err != nil {
@@ -61,7 +60,7 @@ func (r *round) withHPA() error {
 	}
 	c := r.candidate("a", 3, key)
 	var result outcome
-	err = atOnce(
+	err = concurrently(
 		func() (err error) { result, err = r.create(c, key); return err },
 		func() error { return r.createHPA(key) },
 	)
@@ -69,7 +68,7 @@ func (r *round) withHPA() error {
 		return err
 	}
 	if r.hpa != nil && result == admitted {
-		if err := r.holdsBack(c, key); err != nil {
+		if err := r.checkHPAConflict(c, key); err != nil {
 			return err
 		}
 	}
@@ -81,15 +80,15 @@ func (r *round) withHPA() error {
 			return errors.Join(err, fmt.Errorf("after the HPA was deleted: %s", result))
 		}
 	}
-	return r.holds(c, key)
+	return r.awaitOwner(c, key)
 }
 
-// createHPA creates an HPA, at once or right before the first write, unless that is
-// refused because the Deployment is held.
+// createHPA creates an HPA after a short delay or just before the first scale write. A refusal is
+// fine, because the Deployment may already be owned.
 func (r *round) createHPA(key types.NamespacedName) error {
-	after(r.ctx, time.Duration(r.random.IntN(60))*time.Millisecond)
+	sleep(r.ctx, time.Duration(r.random.IntN(60))*time.Millisecond)
 	if r.random.IntN(4) == 0 {
-		if err := r.await(key, "it is about to be written", func(t *target) bool { return t.aboutToWrite > 0 }); err != nil {
+		if err := r.await(key, "an operator reads the scale", func(t *target) bool { return t.scaleReads > 0 }); err != nil {
 			return err
 		}
 	}
@@ -103,7 +102,7 @@ func (r *round) createHPA(key types.NamespacedName) error {
 		return err
 	}
 	r.hpa = hpa
-	r.recorder.asked(key, call, "", op{verb: hpaStored})
+	r.recorder.recordOp(key, call, "", op{verb: hpaStored})
 	return nil
 }
 
@@ -115,24 +114,24 @@ func (r *round) deleteHPA(key types.NamespacedName) error {
 	if err := r.client.Delete(r.ctx, r.hpa); err != nil {
 		return err
 	}
-	r.recorder.asked(key, call, "", op{verb: hpaGone})
+	r.recorder.recordOp(key, call, "", op{verb: hpaGone})
 	r.hpa = nil
 	return nil
 }
 
-// holdsBack: the AutoScaler says that an HPA is in its way. Given another demand, it
-// evaluates it and writes nothing.
-func (r *round) holdsBack(c *candidate, key types.NamespacedName) error {
+// checkHPAConflict expects the AutoScaler to report the HPA and not to scale, even after a spec change
+// that requests more replicas.
+func (r *round) checkHPAConflict(c *candidate, key types.NamespacedName) error {
 	r.count("both stored")
 	conflicting := func(a *v1alpha1.AutoScaler) bool {
 		bound := condition(a, v1alpha1.ConditionBound)
 		return bound.Status == metav1.ConditionFalse && bound.Reason == v1alpha1.ReasonConflictingHPA && bound.ObservedGeneration == a.Generation
 	}
-	if err := r.awaitStatus(c, key, "that an HPA is in its way", conflicting); err != nil {
+	if err := r.awaitStatus(c, key, "ConflictingHPA", conflicting); err != nil {
 		return err
 	}
 	quiet := span{call: r.recorder.now()}
-	r.recorder.counts(c, 9)
+	r.recorder.addCount(c, 9)
 	a := r.autoscaler(c, key)
 	a.Spec.Metrics[0].TargetPerReplica = perReplica(9)
 	patch := client.MergeFrom(r.autoscaler(c, key))
@@ -140,23 +139,23 @@ func (r *round) holdsBack(c *candidate, key types.NamespacedName) error {
 		return err
 	}
 	generation := a.Generation
-	if err := r.awaitStatus(c, key, "that the HPA is in the way of its new spec too", func(a *v1alpha1.AutoScaler) bool {
+	if err := r.awaitStatus(c, key, "ConflictingHPA for the new generation", func(a *v1alpha1.AutoScaler) bool {
 		return a.Generation == generation && conflicting(a)
 	}); err != nil {
 		return err
 	}
 	quiet.ret = r.recorder.now()
-	r.recorder.on(key, func(t *target) { t.quiet = append(t.quiet, quiet) })
+	r.recorder.update(key, func(t *target) { t.quiet = append(t.quiet, quiet) })
 	return nil
 }
 
 // edit patches an AutoScaler without touching its claim.
 func (r *round) edit(a *v1alpha1.AutoScaler, patch client.Patch) error {
-	_, err := r.persist(func() (outcome, error) {
+	_, err := r.retry(func() (outcome, error) {
 		changed := a.DeepCopy()
 		err := r.client.Patch(r.ctx, changed, patch)
 		if apierrors.IsInternalError(err) || apierrors.IsTimeout(err) {
-			return unanswered, nil
+			return unavailable, nil
 		}
 		*a = *changed
 		return admitted, err
@@ -165,17 +164,17 @@ func (r *round) edit(a *v1alpha1.AutoScaler, patch client.Patch) error {
 }
 
 // awaitStatus waits for a condition of an AutoScaler.
-func (r *round) awaitStatus(c *candidate, key types.NamespacedName, what string, ask func(*v1alpha1.AutoScaler) bool) error {
+func (r *round) awaitStatus(c *candidate, key types.NamespacedName, what string, cond func(*v1alpha1.AutoScaler) bool) error {
 	name := types.NamespacedName{Namespace: key.Namespace, Name: c.name}
-	return r.await(key, c.label+" says "+what, func(*target) bool {
+	return r.await(key, c.label+" reports "+what, func(*target) bool {
 		a := r.recorder.autoscalers[name]
-		return a != nil && a.UID == c.uid && ask(a)
+		return a != nil && a.UID == c.uid && cond(a)
 	})
 }
 
-// moved: targetRef is pointed at a Deployment that is held, or that another one is
-// pointed at in the same moment.
-func (r *round) moved() error {
+// retarget changes targetRef to a Deployment that is already owned, or that another AutoScaler is
+// retargeted to concurrently.
+func (r *round) retarget() error {
 	x, errX := r.deployment("-x")
 	y, errY := r.deployment("-y")
 	z, errZ := r.deployment("-z")
@@ -184,7 +183,7 @@ func (r *round) moved() error {
 	}
 	a, b := r.candidate("a", 3, x, y, z), r.candidate("b", 5, x, y, z)
 	var outcomes [2]outcome
-	err := atOnce(
+	err := concurrently(
 		func() (err error) { outcomes[0], err = r.create(a, x); return err },
 		func() (err error) { outcomes[1], err = r.create(b, y); return err },
 	)
@@ -192,28 +191,28 @@ func (r *round) moved() error {
 		return errors.Join(err, fmt.Errorf("two AutoScalers of two Deployments: %v", outcomes))
 	}
 	if r.random.IntN(3) == 0 {
-		return r.ontoTaken(b, a, y, x)
+		return r.retargetToOwned(b, a, y, x)
 	}
-	return r.ontoContested(a, b, x, y, z)
+	return r.retargetToContested(a, b, x, y, z)
 }
 
-// ontoTaken: who holds y wants x, which is held.
-func (r *round) ontoTaken(mover, holder *candidate, y, x types.NamespacedName) error {
+// retargetToOwned expects a refusal when the owner of y moves to x, which has an owner.
+func (r *round) retargetToOwned(mover, holder *candidate, y, x types.NamespacedName) error {
 	result, err := r.move(mover, y, x)
 	if err != nil || result != refusedHeld {
 		return errors.Join(err, fmt.Errorf("moved onto a Deployment that is held: %s", result))
 	}
-	return errors.Join(r.holds(holder, x), r.holds(mover, y))
+	return errors.Join(r.awaitOwner(holder, x), r.awaitOwner(mover, y))
 }
 
-// ontoContested: who holds x and who holds y both want z. One gets it, and lets its
-// old one go; the other keeps what it has.
-func (r *round) ontoContested(a, b *candidate, x, y, z types.NamespacedName) error {
+// retargetToContested moves the owners of x and y to z concurrently. The winner must release its old
+// Deployment, and the loser must keep its own.
+func (r *round) retargetToContested(a, b *candidate, x, y, z types.NamespacedName) error {
 	var outcomes [2]outcome
-	err := atOnce(
+	err := concurrently(
 		func() (err error) { outcomes[0], err = r.move(a, x, z); return err },
 		func() (err error) { outcomes[1], err = r.move(b, y, z); return err },
-		func() error { return r.look(z) },
+		func() error { return r.readBinding(z) },
 	)
 	if err != nil {
 		return err
@@ -223,65 +222,64 @@ func (r *round) ontoContested(a, b *candidate, x, y, z types.NamespacedName) err
 		return err
 	}
 	if winner == a {
-		return errors.Join(r.holds(a, z), r.holds(b, y), r.free(x))
+		return errors.Join(r.awaitOwner(a, z), r.awaitOwner(b, y), r.awaitRelease(x))
 	}
-	return errors.Join(r.holds(b, z), r.holds(a, x), r.free(y))
+	return errors.Join(r.awaitOwner(b, z), r.awaitOwner(a, x), r.awaitRelease(y))
 }
 
-// deletedAndCreated: the holder is deleted while another, or one of the same name,
-// is created; or the Deployment is replaced under its holder.
-func (r *round) deletedAndCreated() error {
+// recreate deletes the owner while a successor, possibly with the same name, is created. Some rounds
+// recreate the Deployment instead.
+func (r *round) recreate() error {
 	key, err := r.deployment("")
 	if err != nil {
 		return err
 	}
 	a := r.candidate("a", 3, key)
 	if result, err := r.create(a, key); err != nil || result != admitted {
-		return errors.Join(err, fmt.Errorf("the first one: %s", result))
+		return errors.Join(err, fmt.Errorf("creating the owner: %s", result))
 	}
-	if err := r.someMoment(a, key); err != nil {
+	if err := r.awaitRandomPhase(a, key); err != nil {
 		return err
 	}
 	switch r.random.IntN(3) {
 	case 0:
 		return r.replaceTarget(a, key)
 	case 1:
-		return r.succeed(a, r.candidate("b", 5, key), key)
+		return r.replaceOwner(a, r.candidate("b", 5, key), key)
 	default:
-		return r.succeed(a, r.candidate("a'", 5, key), key) // the same name
+		return r.replaceOwner(a, r.candidate("a'", 5, key), key) // the same name
 	}
 }
 
-// someMoment waits until the holder is at rest, or in the middle of its first write,
-// or for no matter what.
-func (r *round) someMoment(holder *candidate, key types.NamespacedName) error {
+// awaitRandomPhase waits until the owner has scaled, until it is about to, or for a random delay.
+func (r *round) awaitRandomPhase(holder *candidate, key types.NamespacedName) error {
 	switch r.random.IntN(4) {
 	case 0:
-		return r.holds(holder, key)
+		return r.awaitOwner(holder, key)
 	case 1:
-		after(r.ctx, time.Duration(r.random.IntN(100))*time.Millisecond)
+		sleep(r.ctx, time.Duration(r.random.IntN(100))*time.Millisecond)
 		return nil
 	default:
-		return r.await(key, holder.label+" is about to be written for", func(t *target) bool { return t.aboutToWrite > 0 })
+		return r.await(key, holder.label+" is about to scale", func(t *target) bool { return t.scaleReads > 0 })
 	}
 }
 
-// succeed deletes the holder while a successor tries until it is admitted.
-func (r *round) succeed(holder, successor *candidate, key types.NamespacedName) error {
-	err := atOnce(
+// replaceOwner deletes the owner while a successor retries until it is admitted.
+func (r *round) replaceOwner(holder, successor *candidate, key types.NamespacedName) error {
+	err := concurrently(
 		func() error { return r.remove(holder) },
 		func() error {
 			for r.ctx.Err() == nil {
 				if result, err := r.create(successor, key); err != nil || result == admitted {
 					return err
 				}
-				after(r.ctx, 200*time.Millisecond)
+				sleep(r.ctx, 200*time.Millisecond)
 			}
 			return r.timedOut("the successor is admitted")
 		},
-		func() error { return r.look(key) },
+		func() error { return r.readBinding(key) },
 	)
-	return errors.Join(err, r.holds(successor, key))
+	return errors.Join(err, r.awaitOwner(successor, key))
 }
 
 // replaceTarget deletes the Deployment and creates one of the same name.
@@ -293,6 +291,6 @@ func (r *round) replaceTarget(holder *candidate, key types.NamespacedName) error
 	if err := r.client.Create(r.ctx, d); err != nil {
 		return err
 	}
-	err := r.await(key, "it is confirmed for the new Deployment", func(t *target) bool { return t.binding().targetUID == d.UID })
-	return errors.Join(err, r.holds(holder, key))
+	err := r.await(key, "the binding is confirmed for the new Deployment", func(t *target) bool { return t.binding().targetUID == d.UID })
+	return errors.Join(err, r.awaitOwner(holder, key))
 }
