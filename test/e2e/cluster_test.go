@@ -25,28 +25,26 @@ import (
 	"example.com/platform/autoscale-operator/test/node"
 )
 
-// The environment of a run; `make e2e` sets it.
+// Environment variables set by `make e2e`.
 const (
-	// kubeconfigEnv names a cluster to use in the place of a node of the run's own. It
-	// must have cert-manager, and nothing of the operator.
+	// kubeconfigEnv selects an existing cluster instead of a local node. The cluster must have
+	// cert-manager and must not have the operator.
 	kubeconfigEnv = "E2E_KUBECONFIG"
-	// loadEnv is the command that brings an image archive there, such as
-	// "kind load image-archive"; the archive's path is added to it.
+	// loadEnv is the command that loads an image archive into that cluster, such as "kind load
+	// image-archive". The archive path is appended.
 	loadEnv = "E2E_LOAD"
 )
 
-// groupSuffix is how the names of our CRDs end.
+// groupSuffix is the suffix of the operator's CRD names.
 const groupSuffix = ".autoscale.example.com"
 
-// cluster is where the acceptance takes place.
 type cluster struct {
-	// node is ours; nil where it is somebody else's cluster.
+	// node is nil on an existing cluster.
 	node       *node.Node
 	config     *rest.Config
 	kubeconfig string
 	tools      binaries.Set
-	// root is the checkout, out where archives and the report are, dir for what is of
-	// no use afterwards.
+	// root is the checkout, out holds image archives and the report, and dir is temporary.
 	root, out, dir string
 }
 
@@ -70,39 +68,38 @@ func newCluster(t *testing.T) *cluster {
 	return c
 }
 
-// ours skips a part that no other cluster can be asked for.
-func (w *testEnv) ours(why string) {
+// requireLocalNode skips the test on an existing cluster.
+func (w *testEnv) requireLocalNode(why string) {
 	w.Helper()
 	if w.node == nil {
-		w.Skipf("only on a node of the run's own: %s", why)
+		w.Skipf("requires the local node: %s", why)
 	}
 }
 
-// callsPods says whether pods can be called by their addresses. Where they cannot, a part
-// is left out, and the log says so.
-func (w *testEnv) callsPods() bool {
+// canReachPods reports whether pod IPs are routable from the test, and logs a skip if not.
+func (w *testEnv) canReachPods() bool {
 	w.Helper()
 	if w.node == nil {
-		w.Log("left out, as it is only on a node of the run's own: calling pods by their addresses")
+		w.Log("skipping direct calls to pod IPs: requires the local node")
 	}
 	return w.node != nil
 }
 
-// Tags of the operator's image: of this version, and of the one before.
+// The operator image and the tags of its current and previous versions.
 const (
 	repository  = "localhost/autoscale-operator"
-	presentTag  = "e2e"
+	currentTag  = "e2e"
 	previousTag = "e2e-previous"
 )
 
-// loadImages makes all images and brings them to the node.
+// loadImages builds all images and loads them into the cluster.
 func (w *testEnv) loadImages() {
 	w.Helper()
 	for reference, program := range map[string]string{
 		"localhost/service:e2e":        "./test/e2e/service",
 		"localhost/generator:e2e":      "./test/e2e/generator",
 		"localhost/prometheus:e2e":     w.tools.Path(binaries.PrometheusStatic),
-		repository + ":" + presentTag:  "./cmd/manager",
+		repository + ":" + currentTag:  "./cmd/manager",
 		repository + ":" + previousTag: "./cmd/manager",
 	} {
 		archive := filepath.Join(w.out, strings.ReplaceAll(filepath.Base(reference), ":", "-")+".tar")
@@ -121,27 +118,26 @@ func (w *testEnv) loadImages() {
 	}
 }
 
-// mustBeUnused refuses a cluster on which somebody has an operator or namespaces of
-// these names: the run would remove them.
-func (w *testEnv) mustBeUnused() {
+// requireUnusedCluster fails if the CRDs or test namespaces exist, because cleanup would delete them.
+func (w *testEnv) requireUnusedCluster() {
 	w.Helper()
 	var kinds apiextensionsv1.CustomResourceDefinitionList
 	require.NoError(w, w.client.List(w.Context(), &kinds))
-	issues := false
+	hasCertManager := false
 	for i := range kinds.Items {
 		require.False(w, strings.HasSuffix(kinds.Items[i].Name, groupSuffix),
-			"%s is there: the acceptance needs a cluster without the operator, and would remove it", kinds.Items[i].Name)
-		issues = issues || kinds.Items[i].Name == "certificates.cert-manager.io"
+			"CRD %s exists and the suite would delete it: use a cluster without the operator", kinds.Items[i].Name)
+		hasCertManager = hasCertManager || kinds.Items[i].Name == "certificates.cert-manager.io"
 	}
-	require.True(w, issues, "cert-manager is not there: install it first")
+	require.True(w, hasCertManager, "cert-manager is missing: install it first")
 	for _, name := range namespaces {
 		err := w.client.Get(w.Context(), client.ObjectKey{Name: name}, &corev1.Namespace{})
-		require.True(w, apierrors.IsNotFound(err), "namespace %s is there, and the acceptance would remove it: %v", name, err)
+		require.True(w, apierrors.IsNotFound(err), "namespace %s exists and the suite would delete it: %v", name, err)
 	}
 }
 
-// clear removes what the run has made. With a node of its own, that goes as a whole.
-func (w *testEnv) clear() {
+// cleanup deletes the suite's resources from an existing cluster. A local node is discarded instead.
+func (w *testEnv) cleanup() {
 	w.Helper()
 	if w.node != nil {
 		return
@@ -162,8 +158,7 @@ func (w *testEnv) clear() {
 	w.removeNamespaces(namespaces...)
 }
 
-// removeNamespaces deletes namespaces with everything in them, and waits until they are
-// gone. Trouble with one keeps none of the others.
+// removeNamespaces deletes namespaces and waits until they are gone. It continues after errors.
 func (w *testEnv) removeNamespaces(names ...string) {
 	w.Helper()
 	ctx := context.WithoutCancel(w.Context())
@@ -172,12 +167,12 @@ func (w *testEnv) removeNamespaces(names ...string) {
 		assert.NoError(w, client.IgnoreNotFound(w.client.Delete(ctx, ns)))
 	}
 	for _, name := range names {
-		assert.NoError(w, poll(ctx, soon, func(ctx context.Context) error {
+		assert.NoError(w, poll(ctx, timeout, func(ctx context.Context) error {
 			var ns corev1.Namespace
 			if err := w.client.Get(ctx, client.ObjectKey{Name: name}, &ns); err != nil {
 				return client.IgnoreNotFound(err)
 			}
-			return fmt.Errorf("namespace %s is still there: %+v", name, ns.Status.Conditions)
+			return fmt.Errorf("namespace %s still exists: %+v", name, ns.Status.Conditions)
 		}))
 	}
 }

@@ -1,4 +1,3 @@
-// Package e2e is the acceptance of the operator: stories that a person who installs it
-// lives through, on a real node, with the real cert-manager, a real Prometheus and real
-// pods under load. `make e2e` tells them, docs/acceptance.md says what came out.
+// Package e2e runs the operator's acceptance scenarios on a real node, with cert-manager, Prometheus
+// and pods under load. Run it with `make e2e`. Results are in docs/acceptance.md.
 package e2e

@@ -28,10 +28,10 @@ const (
 	caCertificate      = release + "-ca"
 )
 
-// renewals changes the certificates in all ways, while AutoScalers are created and both
-// replicas are called as the API server does.
-func (w *testEnv) renewals() {
-	w.ours("the operator's pods are called from here")
+// certificateRotation rotates the certificates in each supported way, while continuously creating
+// AutoScalers and making TLS handshakes with both replicas.
+func (w *testEnv) certificateRotation() {
+	w.requireLocalNode("the test connects to pod IPs")
 	for _, drill := range []struct {
 		name string
 		do   func(*testEnv)
@@ -40,33 +40,32 @@ func (w *testEnv) renewals() {
 			secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: systemNamespace, Name: servingSecret}}
 			require.NoError(w, w.client.Delete(w.Context(), secret))
 		}},
-		{"the certificate is renewed", func(w *testEnv) { w.renews(servingCertificate) }},
-		{"the CA is renewed, and then the certificate", (*testEnv).renewsCA},
+		{"the certificate is renewed", func(w *testEnv) { w.renewCertificate(servingCertificate) }},
+		{"the CA is renewed, and then the certificate", (*testEnv).renewCA},
 	} {
-		w.do(drill.name, func(w *testEnv) {
-			before := w.servesWhatIsTrusted()
-			begun := time.Now()
-			created := w.again(2*time.Second, w.admits)
-			called := w.again(time.Second, func(ctx context.Context) error { _, err := w.handshakes(ctx); return err })
+		w.step(drill.name, func(w *testEnv) {
+			before := w.verifyServingCerts()
+			start := time.Now()
+			created := w.repeat(2*time.Second, w.dryRunCreate)
+			called := w.repeat(time.Second, func(ctx context.Context) error { _, err := w.handshakes(ctx); return err })
 			drill.do(w)
-			took := w.servesAnother(before)
-			admitted, greeted := created(), called()
+			took := w.waitForNewCertificate(before)
+			admitted, handshakes := created(), called()
 			assert.Empty(w, admitted.failures)
-			assert.Empty(w, greeted.failures)
-			often := int(time.Since(begun).Seconds() / 3)
-			assert.Greater(w, admitted.done, often, "they were created all the time")
-			assert.Greater(w, greeted.done, often, "and both replicas called")
-			w.report("- FC-36 %s: both replicas serve another certificate after %.0f s; %d AutoScalers were created and both replicas called %d times meanwhile, without a failure.",
-				baseName(w.Name()), took.Seconds(), admitted.done, greeted.done)
+			assert.Empty(w, handshakes.failures)
+			minAttempts := int(time.Since(start).Seconds() / 3)
+			assert.Greater(w, admitted.done, minAttempts, "too few creates were attempted")
+			assert.Greater(w, handshakes.done, minAttempts, "too few handshakes were attempted")
+			w.report("- FC-36 %s: both replicas serve another certificate after %.0f s; %d AutoScalers were created too few handshakes were attempted %d times meanwhile, without a failure.",
+				baseName(w.Name()), took.Seconds(), admitted.done, handshakes.done)
 		})
 	}
 }
 
-// servesAnother waits until both replicas serve one certificate that none of them served
-// before.
-func (w *testEnv) servesAnother(before map[string]string) time.Duration {
+// waitForNewCertificate waits until both replicas serve the same new certificate.
+func (w *testEnv) waitForNewCertificate(before map[string]string) time.Duration {
 	w.Helper()
-	return w.until("both replicas to serve another certificate", 2*soon, func(ctx context.Context) error {
+	return w.eventually("both replicas to serve another certificate", 2*timeout, func(ctx context.Context) error {
 		now, err := w.handshakes(ctx)
 		if err != nil {
 			return err
@@ -79,16 +78,16 @@ func (w *testEnv) servesAnother(before map[string]string) time.Duration {
 			serials[serial] = true
 		}
 		if len(serials) != 1 {
-			err = errors.Join(err, fmt.Errorf("they serve %v", now))
+			err = errors.Join(err, fmt.Errorf("replicas serve different certificates: %v", now))
 		}
 		return err
 	})
 }
 
-// renews asks cert-manager for another certificate before its time, as cmctl does.
-func (w *testEnv) renews(name string) {
+// renewCertificate triggers an early renewal, like `cmctl renew`.
+func (w *testEnv) renewCertificate(name string) {
 	w.Helper()
-	w.until("cert-manager to be asked", soon, func(ctx context.Context) error {
+	w.eventually("the renewal to be triggered", timeout, func(ctx context.Context) error {
 		c := &unstructured.Unstructured{}
 		c.SetGroupVersionKind(schema.GroupVersionKind{Group: "cert-manager.io", Version: "v1", Kind: "Certificate"})
 		if err := w.client.Get(ctx, client.ObjectKey{Namespace: systemNamespace, Name: name}, c); err != nil {
@@ -109,29 +108,29 @@ func (w *testEnv) renews(name string) {
 	})
 }
 
-// renewsCA renews the CA, and then what it has issued: by that the API server hears of it.
-func (w *testEnv) renewsCA() {
+// renewCA also renews the serving certificate, which propagates the new CA to the API server.
+func (w *testEnv) renewCA() {
 	w.Helper()
 	old := w.serialOfCA(w.Context())
 	require.NotEmpty(w, old)
-	w.renews(caCertificate)
-	w.until("another CA certificate", soon, func(ctx context.Context) error {
+	w.renewCertificate(caCertificate)
+	w.eventually("another CA certificate", timeout, func(ctx context.Context) error {
 		if now := w.serialOfCA(ctx); now == old || now == "" {
-			return fmt.Errorf("it is %q", now)
+			return fmt.Errorf("CA serial is %q", now)
 		}
 		return nil
 	})
-	w.renews(servingCertificate)
-	w.until("the API server to trust it, too", soon, func(ctx context.Context) error {
-		now, err := w.trusted(ctx)
+	w.renewCertificate(servingCertificate)
+	w.eventually("the API server to trust the new CA", timeout, func(ctx context.Context) error {
+		now, err := w.caBundle(ctx)
 		if trusted := serialsOf(now); err == nil && !slices.Contains(trusted, w.serialOfCA(ctx)) {
-			err = fmt.Errorf("it trusts %v", trusted)
+			err = fmt.Errorf("trusted serials are %v", trusted)
 		}
 		return err
 	})
 }
 
-// serialOfCA is the serial number of the CA certificate; empty where there is none.
+// serialOfCA returns "" if the CA certificate cannot be read.
 func (w *testEnv) serialOfCA(ctx context.Context) string {
 	w.Helper()
 	var secret corev1.Secret
@@ -141,7 +140,7 @@ func (w *testEnv) serialOfCA(ctx context.Context) string {
 	return strings.Join(serialsOf(secret.Data[corev1.TLSCertKey]), " ")
 }
 
-// serialsOf are the serial numbers of the certificates in a PEM text.
+// serialsOf returns the serial numbers in a PEM bundle.
 func serialsOf(text []byte) []string {
 	var serials []string
 	for {

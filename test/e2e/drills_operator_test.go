@@ -20,152 +20,152 @@ import (
 	"example.com/platform/autoscale-operator/test/builders"
 )
 
-// withoutOperator takes the operator away and goes on with the life of a cluster.
-func (w *testEnv) withoutOperator() {
-	w.ours("it scales the cluster's DNS and restarts its API server")
-	bystander := w.bystander()
-	leaving := builders.MakeAutoScaler(shop, "leaving").Target(bystander).Metric("items", "items", fmt.Sprint(perReplica)).DryRun().Obj()
-	w.create(leaving)
-	w.Cleanup(func() { w.remove(leaving) })
-	w.carries(10)
-	w.settled()
-	w.Cleanup(func() { w.operatorsAre(2) })
-	w.operatorsAre(0)
+// operatorOutage checks that normal cluster operations work while the operator is down.
+func (w *testEnv) operatorOutage() {
+	w.requireLocalNode("it scales the cluster's DNS and restarts its API server")
+	bystander := w.createBystander()
+	toDelete := builders.MakeAutoScaler(shop, "leaving").Target(bystander).Metric("items", "items", fmt.Sprint(perReplica)).DryRun().Obj()
+	w.create(toDelete)
+	w.Cleanup(func() { w.remove(toDelete) })
+	w.scaleByLoad(10)
+	w.waitForOperator()
+	w.Cleanup(func() { w.scaleOperator(2) })
+	w.scaleOperator(0)
 	since := time.Now()
 
-	w.do("the cluster's DNS is scaled", func(w *testEnv) {
+	w.step("the cluster's DNS is scaled", func(w *testEnv) {
 		for _, count := range []string{"2", "1"} {
 			w.kubectl("--namespace=kube-system", "scale", "deployment/coredns", "--replicas="+count)
-			w.rolledOut("kube-system", "coredns")
+			w.waitForRollout("kube-system", "coredns")
 		}
 	})
-	w.do("an HPA is created, and a Node, and both go", func(w *testEnv) {
+	w.step("an HPA is created, and a Node, and both go", func(w *testEnv) {
 		hpa := builders.HPA("kube-system", "drill", "coredns")
 		node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "drill"}}
 		w.create(hpa, node)
 		w.remove(hpa, node)
 	})
-	w.do("Deployments are rolled out, the held one too", func(w *testEnv) {
-		w.rolls(bystander)
-		w.rolls(service)
-		w.reaches(shop, service, 10, soon)
+	w.step("Deployments are rolled out, the held one too", func(w *testEnv) {
+		w.rolloutRestart(bystander)
+		w.rolloutRestart(service)
+		w.waitForReplicas(shop, service, 10, timeout)
 	})
-	w.do("the API server restarts", func(w *testEnv) {
-		w.apiServerRestarts()
-		w.rolls(bystander)
+	w.step("the API server restarts", func(w *testEnv) {
+		w.restartAPIServer()
+		w.rolloutRestart(bystander)
 	})
-	w.do("the held count is kept", func(w *testEnv) {
+	w.step("the held count is kept", func(w *testEnv) {
 		// An API server that has just started has not read the ScaleGuards yet.
-		took := w.until("the guard to be back", soon, func(context.Context) error {
-			if output, _ := w.scalesByHand(shop, service); !strings.Contains(output, "holds the replica count") {
+		took := w.eventually("the guard to be back", timeout, func(context.Context) error {
+			if output, _ := w.dryRunScale(shop, service); !strings.Contains(output, "holds the replica count") {
 				return errors.New(output)
 			}
 			return nil
 		})
-		w.refusesScale(service, service)
+		w.expectScaleDenied(service, service)
 		w.report("- FC-37 The guard is back %.1f s after the API server, without the operator", took.Seconds())
 	})
-	w.do("specs of AutoScalers wait, and nothing else of them", func(w *testEnv) { w.changesWithoutOperator(leaving) })
-	w.untouched(shop, service, since)
-	away := time.Since(since)
+	w.step("specs of AutoScalers wait, and nothing else of them", func(w *testEnv) { w.checkEditsDuringOutage(toDelete) })
+	w.expectNoScaling(shop, service, since)
+	downtime := time.Since(since)
 
-	begun := time.Now()
-	w.operatorsAre(2)
-	w.settled()
-	back := time.Since(begun)
-	w.carries(12)
+	start := time.Now()
+	w.scaleOperator(2)
+	w.waitForOperator()
+	back := time.Since(start)
+	w.scaleByLoad(12)
 	w.report("- FC-37 The operator is at 0 for %.0f s: the DNS is scaled up and down, an HPA and a Node come and go, Deployments roll out, the API server restarts; "+
-		"the held count stays 10 and a person's scale is refused. At 2 again, both are Ready after %.1f s, and it scales 10 → 12 with the load.", away.Seconds(), back.Seconds())
+		"the held count stays 10 and a person's scale is refused. At 2 again, both are Ready after %.1f s, and it scales 10 → 12 with the load.", downtime.Seconds(), back.Seconds())
 }
 
-// operatorsAre scales the operator, and waits until it has that many pods and no others.
-func (w *testEnv) operatorsAre(count int) {
+// scaleOperator waits for the rollout and, when scaling to zero, for the pods to be deleted.
+func (w *testEnv) scaleOperator(count int) {
 	w.Helper()
 	w.kubectl("--namespace="+systemNamespace, "scale", "deployment/"+release, fmt.Sprintf("--replicas=%d", count))
-	w.rolledOut(systemNamespace, release)
+	w.waitForRollout(systemNamespace, release)
 	if count == 0 {
-		w.kubectl("--namespace="+systemNamespace, "wait", "pods", "--selector="+podLabel+"="+release, "--for=delete", "--timeout="+soon.String())
+		w.kubectl("--namespace="+systemNamespace, "wait", "pods", "--selector="+podLabel+"="+release, "--for=delete", "--timeout="+timeout.String())
 	}
 }
 
-// changesWithoutOperator changes AutoScalers in the ways that need nobody's leave, and in
-// those that do.
-func (w *testEnv) changesWithoutOperator(leaving *v1alpha1.AutoScaler) {
+// checkEditsDuringOutage expects creates and spec changes to fail, and label changes, status updates
+// and deletes to succeed.
+func (w *testEnv) checkEditsDuringOutage(toDelete *v1alpha1.AutoScaler) {
 	w.Helper()
 	a, err := w.autoscaler(w.Context(), shop, service)
 	require.NoError(w, err)
 	a.Spec.MaxReplicas++
 	err = w.client.Update(w.Context(), a)
 	require.ErrorContains(w, err, "failed calling webhook")
-	require.ErrorContains(w, err, release+"-webhook."+systemNamespace+".svc", "it says who does not answer")
+	require.ErrorContains(w, err, release+"-webhook."+systemNamespace+".svc", "the error must name the webhook Service")
 	w.report("- FC-37 A changed spec is refused meanwhile: `%v`", err)
-	require.ErrorContains(w, w.admits(w.Context()), "failed calling webhook")
+	require.ErrorContains(w, w.dryRunCreate(w.Context()), "failed calling webhook")
 
 	w.kubectl("--namespace="+shop, "label", "autoscaler", service, "drill=true")
 	a, err = w.autoscaler(w.Context(), shop, service)
 	require.NoError(w, err)
 	require.NoError(w, w.client.Status().Update(w.Context(), a))
-	w.remove(leaving)
+	w.remove(toDelete)
 }
 
-// apiServerRestarts stops the API server, starts it again, and gives how long it took.
-func (w *testEnv) apiServerRestarts() time.Duration {
+// restartAPIServer returns the downtime.
+func (w *testEnv) restartAPIServer() time.Duration {
 	w.Helper()
-	begun := time.Now()
+	start := time.Now()
 	require.NoError(w, w.node.Cluster().StopAPIServer())
 	require.NoError(w, w.node.Cluster().StartAPIServer(w.Context()))
-	w.until("the API server to answer", soon, func(ctx context.Context) error {
+	w.eventually("the API server to answer", timeout, func(ctx context.Context) error {
 		return w.client.Get(ctx, client.ObjectKey{Name: shop}, &corev1.Namespace{})
 	})
-	return time.Since(begun)
+	return time.Since(start)
 }
 
-// rollsOperator restarts all replicas while AutoScalers are created all the time.
-func (w *testEnv) rollsOperator() {
-	w.settled()
-	before := w.operators(release, systemNamespace)
-	stop := w.again(200*time.Millisecond, w.admits)
-	begun := time.Now()
+// operatorRollout restarts all replicas while continuously creating AutoScalers.
+func (w *testEnv) operatorRollout() {
+	w.waitForOperator()
+	before := w.operatorPods(release, systemNamespace)
+	stop := w.repeat(200*time.Millisecond, w.dryRunCreate)
+	start := time.Now()
 	w.kubectl("--namespace="+systemNamespace, "rollout", "restart", "deployment/"+release)
-	w.rolledOut(systemNamespace, release)
-	w.until("the pods of before to be gone", soon, func(ctx context.Context) error {
+	w.waitForRollout(systemNamespace, release)
+	w.eventually("the old pods to be gone", timeout, func(ctx context.Context) error {
 		for i := range before {
 			err := w.client.Get(ctx, client.ObjectKeyFromObject(&before[i]), &corev1.Pod{})
 			if client.IgnoreNotFound(err) != nil || err == nil {
-				return fmt.Errorf("%s is there: %w", before[i].Name, err)
+				return fmt.Errorf("%s still exists: %w", before[i].Name, err)
 			}
 		}
 		return nil
 	})
-	took := time.Since(begun)
+	took := time.Since(start)
 	admitted := stop()
 	assert.Empty(w, admitted.failures)
-	assert.Greater(w, admitted.done, int(took.Seconds()), "they were created all the time")
-	w.settled()
+	assert.Greater(w, admitted.done, int(took.Seconds()), "too few creates were attempted")
+	w.waitForOperator()
 	w.report("- FC-38 The operator is rolled: %.0f s, and %d AutoScalers were created meanwhile, without a failure.", took.Seconds(), admitted.done)
 }
 
-// restartsAPIServer restarts the API server under a leader that is at work.
-func (w *testEnv) restartsAPIServer() {
-	w.ours("its API server is restarted")
-	w.carries(12)
-	w.settled()
+// apiServerOutage restarts the API server while the operator is running.
+func (w *testEnv) apiServerOutage() {
+	w.requireLocalNode("its API server is restarted")
+	w.scaleByLoad(12)
+	w.waitForOperator()
 	since := time.Now()
-	away := w.apiServerRestarts()
+	downtime := w.restartAPIServer()
 	up := time.Now()
-	w.until("the lease to be renewed", soon, func(ctx context.Context) error {
+	w.eventually("the lease to be renewed", timeout, func(ctx context.Context) error {
 		lease, err := w.clientset.CoordinationV1().Leases(systemNamespace).Get(ctx, controller.FieldManager, metav1.GetOptions{})
 		if err == nil && (lease.Spec.RenewTime == nil || lease.Spec.RenewTime.Before(&metav1.MicroTime{Time: up})) {
-			err = fmt.Errorf("it is of %v", lease.Spec.RenewTime)
+			err = fmt.Errorf("last renewed at %v", lease.Spec.RenewTime)
 		}
 		return err
 	})
 	led := time.Since(up)
-	w.settled()
-	w.consistently("nothing is removed", aWindow, w.keeps(service, 12))
-	w.untouched(shop, service, since)
-	begun := time.Now()
-	w.carries(14)
+	w.waitForOperator()
+	w.consistently("no scale-down after recovery", pastWindow, w.hasReplicas(service, 12))
+	w.expectNoScaling(shop, service, since)
+	start := time.Now()
+	w.scaleByLoad(14)
 	w.report("- The API server restarts under the operator: away for %.1f s, a leader %.1f s later; nothing is removed, then 12 → 14 after %.0f s.",
-		away.Seconds(), led.Seconds(), time.Since(begun).Seconds())
+		downtime.Seconds(), led.Seconds(), time.Since(start).Seconds())
 }

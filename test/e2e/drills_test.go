@@ -21,78 +21,75 @@ import (
 	"example.com/platform/autoscale-operator/test/env/binaries"
 )
 
-// The poll interval and the scale-down window of most drills, in seconds. What has not
-// happened within two polls of the window does not happen by itself.
+// The poll interval and scale-down window of most drills, in seconds. Any pending scale-down happens
+// within pastWindow.
 const (
 	drillPoll   = 5
 	drillWindow = 15
-	aWindow     = (drillWindow + 2*drillPoll) * time.Second
+	pastWindow  = (drillWindow + 2*drillPoll) * time.Second
 )
 
-// sumOfLoad is the query for the load as a person asks it.
-const sumOfLoad = `sum(rate(order_items_total{namespace="` + shop + `", deployment="` + service + `"}[15s]))`
+// shopLoadQuery is the load query with a literal namespace, for querying Prometheus directly.
+const shopLoadQuery = `sum(rate(order_items_total{namespace="` + shop + `", deployment="` + service + `"}[15s]))`
 
-// drills breaks one thing after the other around a service under load, and sees whether
-// each layer mends what is its own.
+// drills injects failures around a service under load and checks that each component recovers.
 func (w *testEnv) drills() {
 	d, p := deployment(shop, service, 2), profile("items", load)
 	a := builders.MakeAutoScaler(shop, service).Target(service).Metric("items", "items", fmt.Sprint(perReplica)).
 		Bounds(2, 20).Poll(drillPoll).Window(drillWindow).Tolerance("0").Obj()
 	w.create(d, p, a)
 	w.Cleanup(func() { w.remove(a, d, p) })
-	w.says(shop, service, v1alpha1.ConditionReady, v1alpha1.ReasonManaging)
+	w.waitForCondition(shop, service, v1alpha1.ConditionReady, v1alpha1.ReasonManaging)
 
-	w.do("in parallel", func(w *testEnv) {
-		w.parallel("FC-36 certificates", (*testEnv).renewals)
+	w.step("in parallel", func(w *testEnv) {
+		w.parallel("FC-36 certificates", (*testEnv).certificateRotation)
 		w.parallel("FC-47 long and dotted names", (*testEnv).longNames)
 		w.parallel("what is around the operator", func(w *testEnv) {
-			w.do("a pod of the service is deleted", (*testEnv).losesAPod)
-			w.do("no node takes a pod", (*testEnv).cordoned)
-			w.do("Prometheus is stopped", (*testEnv).losesPrometheus)
+			w.step("a pod of the service is deleted", (*testEnv).podDeletion)
+			w.step("no node takes a pod", (*testEnv).cordonedNode)
+			w.step("Prometheus is stopped", (*testEnv).prometheusOutage)
 		})
 	})
-	w.do("the leader's pod is deleted while a scale-down is pending", func(w *testEnv) {
-		w.losesLeader(10)
+	w.step("the leader's pod is deleted while a scale-down is pending", func(w *testEnv) {
+		w.leaderFailover(10)
 	})
-	w.do("the leader's pod is killed while a scale-down is pending", func(w *testEnv) {
-		w.losesLeader(8, "--grace-period=0", "--force")
+	w.step("the leader's pod is killed while a scale-down is pending", func(w *testEnv) {
+		w.leaderFailover(8, "--grace-period=0", "--force")
 	})
-	w.do("the leader is cut off", (*testEnv).cutsOffLeader)
-	w.do("all of the operator is cut off", (*testEnv).cutsOffAll)
-	w.do("FC-37 the operator is down", (*testEnv).withoutOperator)
-	w.do("FC-38 the operator is rolled", (*testEnv).rollsOperator)
-	w.do("the API server restarts", (*testEnv).restartsAPIServer)
-	w.order(0)
+	w.step("the leader is cut off", (*testEnv).leaderPartition)
+	w.step("all of the operator is cut off", (*testEnv).operatorPartition)
+	w.step("FC-37 the operator is down", (*testEnv).operatorOutage)
+	w.step("FC-38 the operator is rolled", (*testEnv).operatorRollout)
+	w.step("the API server restarts", (*testEnv).apiServerOutage)
+	w.setLoad(0)
 }
 
-// parallel runs a part of a story beside others.
-func (w *testEnv) parallel(name string, tell func(*testEnv)) {
+func (w *testEnv) parallel(name string, run func(*testEnv)) {
 	w.Helper()
-	w.do(name, func(w *testEnv) {
+	w.step(name, func(w *testEnv) {
 		w.Parallel()
-		tell(w)
+		run(w)
 	})
 }
 
-// carries brings the service to a count by the load that asks for it, and a little less
-// so that the noise of a real measurement asks for no more.
-func (w *testEnv) carries(count int32) {
+// scaleByLoad sets the load for count replicas and waits until they are ready.
+func (w *testEnv) scaleByLoad(count int32) {
 	w.Helper()
-	w.asks(count)
-	w.reaches(shop, service, count, 2*soon)
+	w.setLoadFor(count)
+	w.waitForReplicas(shop, service, count, 2*timeout)
 }
 
-// asks sets the load that a count of replicas carries.
-func (w *testEnv) asks(count int32) {
+// setLoadFor stays half a replica below the capacity of count, so that noise does not add a replica.
+func (w *testEnv) setLoadFor(count int32) {
 	w.Helper()
-	w.order(int(count)*perReplica - perReplica/2)
+	w.setLoad(int(count)*perReplica - perReplica/2)
 }
 
-// settled waits until the operator is whole and has a leader.
-func (w *testEnv) settled() {
+// waitForOperator waits until the operator is rolled out and has a leader.
+func (w *testEnv) waitForOperator() {
 	w.Helper()
-	w.rolledOut(systemNamespace, release)
-	w.until("a pod to lead", soon, func(ctx context.Context) error {
+	w.waitForRollout(systemNamespace, release)
+	w.eventually("a pod to lead", timeout, func(ctx context.Context) error {
 		leader, err := w.leader(ctx)
 		if err == nil {
 			err = w.client.Get(ctx, client.ObjectKey{Namespace: systemNamespace, Name: podOf(leader)}, &corev1.Pod{})
@@ -101,7 +98,7 @@ func (w *testEnv) settled() {
 	})
 }
 
-// leader is who holds the operator's lease.
+// leader returns the holder identity of the operator's lease.
 func (w *testEnv) leader(ctx context.Context) (string, error) {
 	lease, err := w.clientset.CoordinationV1().Leases(systemNamespace).Get(ctx, controller.FieldManager, metav1.GetOptions{})
 	if err != nil {
@@ -110,105 +107,101 @@ func (w *testEnv) leader(ctx context.Context) (string, error) {
 	if holder := lease.Spec.HolderIdentity; holder != nil && *holder != "" {
 		return *holder, nil
 	}
-	return "", errors.New("nobody leads")
+	return "", errors.New("the lease has no holder")
 }
 
-// podOf is the name of the pod that a leader is in.
 func podOf(leader string) string {
 	pod, _, _ := strings.Cut(leader, "_")
 	return pod
 }
 
-// follows waits until somebody else than before leads.
-func (w *testEnv) follows(before string) time.Duration {
+// waitForNewLeader returns how long it waited.
+func (w *testEnv) waitForNewLeader(before string) time.Duration {
 	w.Helper()
-	return w.until("another one to lead than "+before, soon, func(ctx context.Context) error {
+	return w.eventually("a leader other than "+before, timeout, func(ctx context.Context) error {
 		now, err := w.leader(ctx)
 		if err == nil && now == before {
-			err = errors.New("it is the same")
+			err = errors.New("the leader has not changed")
 		}
 		return err
 	})
 }
 
-// refusesScale checks that the guard keeps a person from scaling a Deployment to 1, and
-// tells them who holds it.
-func (w *testEnv) refusesScale(name, holder string) {
+// expectScaleDenied checks that the guard denies a manual scale and names the owner.
+func (w *testEnv) expectScaleDenied(name, holder string) {
 	w.Helper()
 	_, err := w.run(w.tools.Path(binaries.Kubectl), "--namespace="+shop, "scale", "deployment", name, "--replicas=1")
 	require.ErrorContains(w, err, "AutoScaler "+holder+" holds the replica count of Deployment "+shop+"/"+name)
 	assert.ErrorContains(w, err, "pause it first")
 }
 
-// measuresAtMost and measuresMore wait until Prometheus has seen the load change.
-func (w *testEnv) measuresAtMost(items float64) {
+// waitForLoadAtMost and waitForLoadAbove wait until Prometheus has seen the load change.
+func (w *testEnv) waitForLoadAtMost(items float64) {
 	w.Helper()
-	w.sees(func(now float64) bool { return now <= items })
+	w.waitForLoad(func(now float64) bool { return now <= items })
 }
 
-func (w *testEnv) measuresMore(items float64) {
+func (w *testEnv) waitForLoadAbove(items float64) {
 	w.Helper()
-	w.sees(func(now float64) bool { return now > items })
+	w.waitForLoad(func(now float64) bool { return now > items })
 }
 
-func (w *testEnv) sees(enough func(items float64) bool) {
+func (w *testEnv) waitForLoad(cond func(items float64) bool) {
 	w.Helper()
-	w.until("the measured load to change", soon, func(ctx context.Context) error {
-		items, err := w.measured(ctx, sumOfLoad)
-		if err == nil && !enough(items) {
-			err = fmt.Errorf("it is %v", items)
+	w.eventually("the measured load to change", timeout, func(ctx context.Context) error {
+		items, err := w.queryPrometheus(ctx, shopLoadQuery)
+		if err == nil && !cond(items) {
+			err = fmt.Errorf("load is %v", items)
 		}
 		return err
 	})
 }
 
-// bystander is a Deployment that nobody scales.
-func (w *testEnv) bystander() string {
+// createBystander creates an unmanaged Deployment and returns its name.
+func (w *testEnv) createBystander() string {
 	w.Helper()
 	d := deployment(shop, "bystander-"+shortHash(w.Name()), 1)
 	w.create(d)
 	w.Cleanup(func() { w.remove(d) })
-	w.rolledOut(shop, d.Name)
+	w.waitForRollout(shop, d.Name)
 	return d.Name
 }
 
-// rolls restarts all pods of a Deployment of the shop.
-func (w *testEnv) rolls(name string) {
+func (w *testEnv) rolloutRestart(name string) {
 	w.Helper()
 	w.kubectl("--namespace="+shop, "rollout", "restart", "deployment/"+name)
-	w.rolledOut(shop, name)
+	w.waitForRollout(shop, name)
 }
 
-// untouched checks that nobody changed a Deployment's count since a time.
-func (w *testEnv) untouched(namespace, name string, since time.Time) {
+func (w *testEnv) expectNoScaling(namespace, name string, since time.Time) {
 	w.Helper()
-	assert.NotEmpty(w, w.record.since(namespace, name, time.Time{}), "its counts are recorded")
-	assert.Empty(w, w.record.since(namespace, name, since), "nobody wrote a count")
+	assert.NotEmpty(w, w.recorder.since(namespace, name, time.Time{}), "the recorder must have seen the Deployment")
+	assert.Empty(w, w.recorder.since(namespace, name, since), "unexpected replica change")
 }
 
-// tries is what became of something that was done again and again.
-type tries struct {
+// attempts is the result of repeat.
+type attempts struct {
 	done     int
 	failures []string
 	// last is when the last failure was seen.
 	last time.Time
 }
 
-// lastAfter is how long after a time the last failure was; 0 if there was none.
-func (t tries) lastAfter(begun time.Time) time.Duration {
+// lastAfter returns the time from start to the last failure, or 0 if there was none.
+func (t attempts) lastAfter(start time.Time) time.Duration {
 	if t.last.IsZero() {
 		return 0
 	}
-	return t.last.Sub(begun)
+	return t.last.Sub(start)
 }
 
-// again does something at an interval until it is told to stop.
-func (w *testEnv) again(every time.Duration, do func(context.Context) error) (stop func() tries) {
+// repeat calls do periodically in the background until stop is called.
+func (w *testEnv) repeat(every time.Duration, do func(context.Context) error) (stop func() attempts) {
 	w.Helper()
 	ctx, cancel := context.WithCancel(w.Context())
-	found := make(chan tries, 1)
+	found := make(chan attempts, 1)
 	go func() {
-		var t tries
+		var t attempts
 		ticker := time.NewTicker(every)
 		defer ticker.Stop()
 		for {
@@ -228,14 +221,14 @@ func (w *testEnv) again(every time.Duration, do func(context.Context) error) (st
 			}
 		}
 	}()
-	return func() tries {
+	return func() attempts {
 		cancel()
 		return <-found
 	}
 }
 
-// admits creates an AutoScaler as a dry run: both webhooks are asked about it.
-func (w *testEnv) admits(ctx context.Context) error {
+// dryRunCreate sends a valid AutoScaler through both webhooks without storing it.
+func (w *testEnv) dryRunCreate(ctx context.Context) error {
 	a := builders.MakeAutoScaler(shop, "admitted").Target("nobody").Metric("items", "items", fmt.Sprint(perReplica)).Obj()
 	return w.client.Create(ctx, a, client.DryRunAll)
 }

@@ -29,34 +29,31 @@ import (
 )
 
 const (
-	// soon bounds what a cluster does by itself: start a pod, elect a leader.
-	soon = 90 * time.Second
-	// lookEvery is how often something awaited is looked at.
-	lookEvery = 200 * time.Millisecond
-	// commandLimit bounds a command: helm itself waits for 5 minutes at most.
-	commandLimit = 6 * time.Minute
+	// timeout bounds asynchronous work such as starting a pod or electing a leader.
+	timeout      = 90 * time.Second
+	pollInterval = 200 * time.Millisecond
+	// commandTimeout exceeds Helm's own timeout of 5 minutes.
+	commandTimeout = 6 * time.Minute
 )
 
-// testEnv is the cluster of the acceptance, bound to one test.
+// testEnv binds the shared cluster to one test.
 type testEnv struct {
 	*testing.T
 	*cluster
-	client    client.Client
-	clientset kubernetes.Interface
-	record    *record
-	reported  *reported
-	// outer is what this one is a part of. told is set when the log tells why this one, or a
-	// part of it, has failed.
-	outer *testEnv
-	told  *atomic.Bool
+	client       client.Client
+	clientset    kubernetes.Interface
+	recorder     *recorder
+	reportBuffer *reportBuffer
+	// parent is the enclosing test. dumped is set once this test or a subtest has logged diagnostics.
+	parent *testEnv
+	dumped *atomic.Bool
 }
 
-// newTestEnv gives a cluster with everything but the operator. It is cleared when the test
-// ends, however it ends.
+// newTestEnv sets up a cluster with everything except the operator, and registers its cleanup.
 func newTestEnv(t *testing.T) *testEnv {
 	t.Helper()
-	w := &testEnv{T: t, cluster: newCluster(t), reported: &reported{}, told: &atomic.Bool{}}
-	t.Cleanup(func() { w.reported.write(t, filepath.Join(w.out, "acceptance.md")) })
+	w := &testEnv{T: t, cluster: newCluster(t), reportBuffer: &reportBuffer{}, dumped: &atomic.Bool{}}
+	t.Cleanup(func() { w.reportBuffer.write(t, filepath.Join(w.out, "acceptance.md")) })
 	config := rest.CopyConfig(w.config)
 	config.WarningHandler = rest.NoWarnings{}
 	config.QPS, config.Burst = 100, 200
@@ -65,11 +62,11 @@ func newTestEnv(t *testing.T) *testEnv {
 	require.NoError(t, err)
 	w.clientset, err = kubernetes.NewForConfig(config)
 	require.NoError(t, err)
-	w.mustBeUnused()
-	t.Cleanup(w.clear)
+	w.requireUnusedCluster()
+	t.Cleanup(w.cleanup)
 	w.loadImages()
-	w.record = startRecord(w)
-	w.openShop()
+	w.recorder = startRecorder(w)
+	w.deployFixtures()
 	return w
 }
 
@@ -82,57 +79,56 @@ func newScheme(t *testing.T) *runtime.Scheme {
 	return scheme
 }
 
-// do runs a part of a story. Where it fails, the log tells what the cluster looks like:
-// before anything is cleaned up, or afterwards if it is the cleaning up that fails.
-func (w *testEnv) do(name string, tell func(*testEnv)) bool {
+// step runs a subtest and dumps diagnostics on failure. The dump happens before cleanup, or after it
+// if the cleanup itself fails.
+func (w *testEnv) step(name string, run func(*testEnv)) bool {
 	w.Helper()
 	return w.Run(name, func(t *testing.T) {
-		part := *w
-		part.T, part.outer, part.told = t, w, &atomic.Bool{}
-		t.Cleanup(part.dumpDiagnostics)
-		defer part.dumpDiagnostics()
-		tell(&part)
+		sub := *w
+		sub.T, sub.parent, sub.dumped = t, w, &atomic.Bool{}
+		t.Cleanup(sub.dumpDiagnostics)
+		defer sub.dumpDiagnostics()
+		run(&sub)
 	})
 }
 
-// until waits for something, and gives the time that it took.
-func (w *testEnv) until(what string, within time.Duration, look func(ctx context.Context) error) time.Duration {
+// eventually waits until check succeeds and returns the elapsed time.
+func (w *testEnv) eventually(what string, within time.Duration, check func(ctx context.Context) error) time.Duration {
 	w.Helper()
-	begun := time.Now()
-	// Cleaning up waits, too, when the test's own context has ended.
-	require.NoError(w, poll(context.WithoutCancel(w.Context()), within, look), "%s, within %s", what, within)
-	return time.Since(begun)
+	start := time.Now()
+	// Cleanup functions call this after the test's context is canceled.
+	require.NoError(w, poll(context.WithoutCancel(w.Context()), within, check), "%s, within %s", what, within)
+	return time.Since(start)
 }
 
-// poll looks until there is no error, or the time is over.
-func poll(ctx context.Context, within time.Duration, look func(ctx context.Context) error) error {
+// poll retries check until it succeeds. On timeout it returns the last error.
+func poll(ctx context.Context, within time.Duration, check func(ctx context.Context) error) error {
 	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
-	ticker := time.NewTicker(lookEvery)
+	ticker := time.NewTicker(pollInterval)
 	defer ticker.Stop()
 	for {
-		seen := look(ctx)
-		if seen == nil {
+		err := check(ctx)
+		if err == nil {
 			return nil
 		}
 		select {
 		case <-ctx.Done():
-			return seen
+			return err
 		case <-ticker.C:
 		}
 	}
 }
 
-// consistently polls for the given duration, and fails at the first time
-// that something is not so.
-func (w *testEnv) consistently(what string, long time.Duration, look func(ctx context.Context) error) {
+// consistently polls for the given duration and fails on the first error.
+func (w *testEnv) consistently(what string, duration time.Duration, check func(ctx context.Context) error) {
 	w.Helper()
-	end := time.NewTimer(long)
+	end := time.NewTimer(duration)
 	defer end.Stop()
-	ticker := time.NewTicker(lookEvery)
+	ticker := time.NewTicker(pollInterval)
 	defer ticker.Stop()
 	for {
-		require.NoError(w, look(w.Context()), what)
+		require.NoError(w, check(w.Context()), what)
 		select {
 		case <-end.C:
 			return
@@ -141,11 +137,11 @@ func (w *testEnv) consistently(what string, long time.Duration, look func(ctx co
 	}
 }
 
-// run runs a command against the cluster, and gives what it prints.
+// run runs a command against the cluster and returns its combined output.
 func (w *testEnv) run(program string, args ...string) (string, error) {
 	w.Helper()
-	// What cleans up runs after the test's own context has ended.
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(w.Context()), commandLimit)
+	// Cleanup functions call this after the test's context is canceled.
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(w.Context()), commandTimeout)
 	defer cancel()
 	command := exec.CommandContext(ctx, program, args...)
 	home := filepath.Join(w.dir, "home")
@@ -165,27 +161,25 @@ func (w *testEnv) must(program string, args ...string) string {
 	return output
 }
 
-// kubectl types a command that must succeed.
 func (w *testEnv) kubectl(args ...string) {
 	w.Helper()
 	w.must(w.tools.Path(binaries.Kubectl), args...)
 }
 
-// helm types a command that must succeed.
 func (w *testEnv) helm(args ...string) string {
 	w.Helper()
 	return w.must(w.tools.Path(binaries.Helm4), args...)
 }
 
-// dumpDiagnostics logs what somebody who looks for the reason of a failure would ask for, once: a
-// failed part makes all fail that it is a part of.
+// dumpDiagnostics logs the cluster state after a failure. It marks the parent tests, which also fail,
+// so that the state is logged only once.
 func (w *testEnv) dumpDiagnostics() {
 	w.Helper()
-	if !w.Failed() || w.told.Load() {
+	if !w.Failed() || w.dumped.Load() {
 		return
 	}
-	for part := w; part != nil; part = part.outer {
-		part.told.Store(true)
+	for sub := w; sub != nil; sub = sub.parent {
+		sub.dumped.Store(true)
 	}
 	for _, command := range []string{
 		"get pods --all-namespaces --output=wide",
@@ -199,8 +193,8 @@ func (w *testEnv) dumpDiagnostics() {
 	}
 }
 
-// reported is what a run has to tell: docs/acceptance.md quotes it.
-type reported struct {
+// reportBuffer collects the report that docs/acceptance.md quotes.
+type reportBuffer struct {
 	mu   sync.Mutex
 	text strings.Builder
 }
@@ -209,12 +203,12 @@ func (w *testEnv) report(format string, args ...any) {
 	w.Helper()
 	line := fmt.Sprintf(format, args...)
 	w.Log(line)
-	w.reported.mu.Lock()
-	defer w.reported.mu.Unlock()
-	w.reported.text.WriteString(line + "\n")
+	w.reportBuffer.mu.Lock()
+	defer w.reportBuffer.mu.Unlock()
+	w.reportBuffer.text.WriteString(line + "\n")
 }
 
-func (r *reported) write(t *testing.T, path string) {
+func (r *reportBuffer) write(t *testing.T, path string) {
 	t.Helper()
 	r.mu.Lock()
 	defer r.mu.Unlock()

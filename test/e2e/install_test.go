@@ -24,7 +24,7 @@ import (
 )
 
 const (
-	// release is the name of the chart's release, and so of all its objects.
+	// release is the Helm release name, which also names the chart's objects.
 	release       = "autoscale-operator"
 	secondRelease = "second"
 	thirdRelease  = "third"
@@ -39,7 +39,7 @@ func (w *testEnv) upgrade(chart, name, namespace string, more ...string) (string
 	w.Helper()
 	return w.run(w.tools.Path(binaries.Helm4), append([]string{
 		"upgrade", "--install", name, chart, "--namespace=" + namespace, "--create-namespace", "--wait", "--timeout=3m",
-		"--set=image.repository=" + repository, "--set=image.tag=" + presentTag,
+		"--set=image.repository=" + repository, "--set=image.tag=" + currentTag,
 		"--set=config.endpoints[0].name=main,config.endpoints[0].url=http://prometheus." + monitoring + ":9090",
 		"--set=config.endpoints[1].name=hanging,config.endpoints[1].url=http://generator." + shop + "/hanging",
 		"--set=metrics.readers[0].namespace=" + monitoring + ",metrics.readers[0].name=prometheus",
@@ -52,54 +52,52 @@ func (w *testEnv) mustUpgrade(chart, name, namespace string, more ...string) {
 	require.NoError(w, err)
 }
 
-// proveAdmission is `helm test`.
-func (w *testEnv) proveAdmission() {
+func (w *testEnv) helmTest() {
 	w.Helper()
 	assert.Contains(w, w.helm("test", release, "--namespace="+systemNamespace, "--logs"), "Succeeded")
 }
 
-// install puts the operator on the cluster as docs/install.md says, with cert-manager.
+// install follows docs/install.md, with cert-manager.
 func (w *testEnv) install() {
 	w.helm("lint", "--strict", w.chart())
-	begun := time.Now()
+	start := time.Now()
 	w.mustUpgrade(w.chart(), release, systemNamespace)
-	w.report("- `helm install --wait` with cert-manager: both replicas Ready after %s", time.Since(begun).Round(time.Second))
+	w.report("- `helm install --wait` with cert-manager: both replicas Ready after %s", time.Since(start).Round(time.Second))
 
-	pods := w.operators(release, systemNamespace)
+	pods := w.operatorPods(release, systemNamespace)
 	require.Len(w, pods, 2)
 	for i := range pods {
-		w.isConfined(&pods[i])
+		w.expectRestricted(&pods[i])
 	}
-	w.do("FC-46 the certificate is cert-manager's, on both replicas, and the API server trusts it", func(w *testEnv) {
-		w.ours("the operator's pods are called from here")
-		w.servesWhatIsTrusted()
+	w.step("FC-46 the certificate is cert-manager's, on both replicas, and the API server trusts it", func(w *testEnv) {
+		w.requireLocalNode("the test connects to pod IPs")
+		w.verifyServingCerts()
 	})
-	w.do("the chart's own test proves that admission works", func(w *testEnv) {
-		w.proveAdmission()
+	w.step("the chart's own test proves that admission works", func(w *testEnv) {
+		w.helmTest()
 		w.report("- `helm test`: an AutoScaler that is wrong was refused, as a dry run")
 	})
-	w.do("Kubernetes finds no type error in the guard's expressions", func(w *testEnv) {
-		w.until("the type checker to look at all policies", soon, w.policiesAreChecked)
+	w.step("Kubernetes finds no type error in the guard's expressions", func(w *testEnv) {
+		w.eventually("the type checker to look at all policies", timeout, w.policiesAreChecked)
 	})
-	w.do("its metrics are for those that may read them", func(w *testEnv) {
-		w.until("Prometheus to scrape both replicas with its own account", soon, func(ctx context.Context) error {
-			up, err := w.measured(ctx, `sum(up{job="operator"})`)
+	w.step("its metrics are for those that may read them", func(w *testEnv) {
+		w.eventually("Prometheus to scrape both replicas with its own account", timeout, func(ctx context.Context) error {
+			up, err := w.queryPrometheus(ctx, `sum(up{job="operator"})`)
 			if err == nil && up != 2 {
 				err = fmt.Errorf("%v are up", up)
 			}
 			return err
 		})
 		w.report("- metrics: scraped over TLS by the account in `metrics.readers`")
-		if w.callsPods() {
+		if w.canReachPods() {
 			address := net.JoinHostPort(pods[0].Status.PodIP, "8443")
-			assert.Equal(w, 401, w.statusOf("https://"+address+"/metrics"), "and for nobody else")
+			assert.Equal(w, 401, w.anonymousStatus("https://"+address+"/metrics"), "anonymous requests must be rejected")
 			w.report("- metrics: 401 for anybody else")
 		}
 	})
 }
 
-// policiesAreChecked reads what Kubernetes' controller reports in the status of the
-// guard's policies.
+// policiesAreChecked expects the guard's policies to be type-checked without warnings.
 func (w *testEnv) policiesAreChecked(ctx context.Context) error {
 	var list admissionv1.ValidatingAdmissionPolicyList
 	if err := w.client.List(ctx, &list, client.MatchingLabels{"app.kubernetes.io/component": "guard"}); err != nil {
@@ -120,8 +118,8 @@ func (w *testEnv) policiesAreChecked(ctx context.Context) error {
 	return nil
 }
 
-// operators are the pods of a release that are not about to end.
-func (w *testEnv) operators(release, namespace string) []corev1.Pod {
+// operatorPods returns a release's pods, excluding terminating ones.
+func (w *testEnv) operatorPods(release, namespace string) []corev1.Pod {
 	w.Helper()
 	pods, err := w.podsOf(w.Context(), release, namespace)
 	require.NoError(w, err)
@@ -141,8 +139,8 @@ func (w *testEnv) podsOf(ctx context.Context, release, namespace string) ([]core
 	return alive, err
 }
 
-// isConfined checks what the kubelet was told about a pod of ours.
-func (w *testEnv) isConfined(pod *corev1.Pod) {
+// expectRestricted checks a pod's security context and that it has not restarted.
+func (w *testEnv) expectRestricted(pod *corev1.Pod) {
 	w.Helper()
 	require.Len(w, pod.Spec.Containers, 1)
 	c := pod.Spec.Containers[0]
@@ -154,8 +152,8 @@ func (w *testEnv) isConfined(pod *corev1.Pod) {
 	assert.Zero(w, pod.Status.ContainerStatuses[0].RestartCount)
 }
 
-// trusted are the CAs that the API server trusts for our webhooks, all of them the same.
-func (w *testEnv) trusted(ctx context.Context) ([]byte, error) {
+// caBundle returns the webhooks' CA bundle, or an error if it is empty or differs between them.
+func (w *testEnv) caBundle(ctx context.Context) ([]byte, error) {
 	var v admissionv1.ValidatingWebhookConfiguration
 	var m admissionv1.MutatingWebhookConfiguration
 	key := client.ObjectKey{Name: release}
@@ -177,11 +175,11 @@ func (w *testEnv) trusted(ctx context.Context) ([]byte, error) {
 	return nil, fmt.Errorf("there are %d different CA bundles", len(bundles))
 }
 
-// servesWhatIsTrusted calls each replica as the API server would, and gives the serial
-// numbers of the certificates by the names of the pods.
-func (w *testEnv) servesWhatIsTrusted() map[string]string {
+// verifyServingCerts connects to each replica as the API server would, and returns the certificate
+// serial numbers by pod name.
+func (w *testEnv) verifyServingCerts() map[string]string {
 	w.Helper()
-	if !w.callsPods() {
+	if !w.canReachPods() {
 		return nil
 	}
 	serials, err := w.handshakes(w.Context())
@@ -190,7 +188,7 @@ func (w *testEnv) servesWhatIsTrusted() map[string]string {
 }
 
 func (w *testEnv) handshakes(ctx context.Context) (map[string]string, error) {
-	bundle, err := w.trusted(ctx)
+	bundle, err := w.caBundle(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -220,14 +218,14 @@ func (w *testEnv) handshakes(ctx context.Context) (map[string]string, error) {
 	return serials, nil
 }
 
-// statusOf is what an address answers to somebody without an account.
-func (w *testEnv) statusOf(url string) int {
+// anonymousStatus returns the status code of an unauthenticated GET.
+func (w *testEnv) anonymousStatus(url string) int {
 	w.Helper()
 	ctx, cancel := context.WithTimeout(w.Context(), 10*time.Second)
 	defer cancel()
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, http.NoBody)
 	require.NoError(w, err)
-	c := &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}} //nolint:gosec // it is about who asks, not who answers
+	c := &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}} //nolint:gosec // only client authentication is under test
 	response, err := c.Do(request)
 	require.NoError(w, err)
 	defer response.Body.Close()

@@ -9,24 +9,23 @@ import (
 	"time"
 )
 
-// scaleUp is one growth of the service: its steps are the writes, and the times are when
-// the last of its replicas had come that far, counted from the change of the load.
+// scaleUp is the latency breakdown of one scale-up. steps counts the scale writes. Each duration runs
+// from the load change until the last replica reached that stage.
 type scaleUp struct {
 	from, to                        int32
 	steps                           int
 	desired, created, ready, served time.Duration
-	// start is the longest way of a replica from the write that asked for it to its
-	// first order.
+	// start is the longest time from a scale write to the new replica's first request.
 	start time.Duration
 }
 
-// scaleUp takes the growth since a change of the load apart.
+// scaleUp computes the breakdown for a load change at the given time.
 func (w *testEnv) scaleUp(since time.Time) scaleUp {
 	w.Helper()
 	served := w.orders().First
 	var up scaleUp
-	changes := slices.DeleteFunc(w.record.since(shop, service, since), func(c change) bool { return c.to < c.from })
-	pods := w.record.podsSince(since)
+	changes := slices.DeleteFunc(w.recorder.since(shop, service, since), func(c change) bool { return c.to < c.from })
+	pods := w.recorder.podsSince(since)
 	for i, c := range changes {
 		if i == 0 {
 			up.from = c.from
@@ -44,7 +43,7 @@ func (w *testEnv) scaleUp(since time.Time) scaleUp {
 	return up
 }
 
-// latencyTable is the decomposition of the latency of growths.
+// latencyTable formats scale-ups as a Markdown table.
 func latencyTable(ups map[string]scaleUp, order []string) string {
 	var b strings.Builder
 	b.WriteString("\n| load | replicas | writes | last write | last pod created | all Ready | all serving | write to serving, at worst |\n")

@@ -16,31 +16,31 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// TestAcceptance tells the stories one after the other, on one cluster. Each begins with
-// an operator that is installed, and leaves it so; what it makes besides it removes.
+// TestAcceptance runs the scenarios in order on one cluster. Each cleans up its own objects, and all
+// but the last leave the operator installed.
 func TestAcceptance(t *testing.T) {
-	begun := time.Now()
+	start := time.Now()
 	w := newTestEnv(t)
 	w.report("## %s\n\nThe cluster, its images and what is measured were there after %s.",
-		time.Now().UTC().Format(time.DateOnly), time.Since(begun).Round(time.Second))
+		time.Now().UTC().Format(time.DateOnly), time.Since(start).Round(time.Second))
 
 	if !w.scenario("Install", (*testEnv).install) {
-		t.Fatal("there is nothing to go on with")
+		t.Fatal("install failed, skipping the remaining scenarios")
 	}
 	w.scenario("Closed loop", (*testEnv).closedLoop)
 	w.scenario("Drills", (*testEnv).drills)
 	w.scenario("Permissions", (*testEnv).permissions)
-	w.scenario("The life of a release", (*testEnv).life)
+	w.scenario("The life of a release", (*testEnv).lifecycle)
 	w.scenario("Two installs", (*testEnv).twoInstalls)
-	w.report("\nAll of it took %s.", time.Since(begun).Round(time.Second))
+	w.report("\nAll of it took %s.", time.Since(start).Round(time.Second))
 }
 
-// scenario runs a part of the acceptance, and reports it under a heading of its own.
-func (w *testEnv) scenario(name string, tell func(*testEnv)) bool {
-	return w.do(name, func(w *testEnv) {
-		begun := time.Now()
+// scenario runs a subtest under its own heading in the report.
+func (w *testEnv) scenario(name string, run func(*testEnv)) bool {
+	return w.step(name, func(w *testEnv) {
+		start := time.Now()
 		w.report("\n### %s\n", name)
-		w.Cleanup(func() { w.report("\n(%s)", time.Since(begun).Round(time.Second)) })
-		tell(w)
+		w.Cleanup(func() { w.report("\n(%s)", time.Since(start).Round(time.Second)) })
+		run(w)
 	})
 }

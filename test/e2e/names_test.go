@@ -9,12 +9,12 @@ import (
 	"strings"
 )
 
-// shortHash makes a name of a sentence.
+// shortHash turns a test name into a valid object name suffix.
 func shortHash(sentence string) string {
 	h := fnv.New32a()
 	_, _ = h.Write([]byte(sentence))
 	return fmt.Sprintf("%08x", h.Sum32())
 }
 
-// baseName is the last part of a test's name, as the sentence that it was.
+// baseName returns the last element of a test name, with its spaces restored.
 func baseName(test string) string { return strings.ReplaceAll(path.Base(test), "_", " ") }

@@ -18,36 +18,35 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// account is how the API server calls a ServiceAccount.
+// account returns the username of a ServiceAccount.
 func account(namespace, name string) string { return "system:serviceaccount:" + namespace + ":" + name }
 
-// permissions checks what the operator's account needs, and what it must never be able to do.
-// test/chart has the whole roles.
+// permissions checks required and forbidden access for the operator's ServiceAccount. test/chart
+// covers the complete roles.
 func (w *testEnv) permissions() {
 	operator := account(systemNamespace, release)
-	w.do("what it needs it has", func(w *testEnv) {
-		w.mayAll(true, operator, []request{
+	w.step("what it needs it has", func(w *testEnv) {
+		w.expectAccess(true, operator, []request{
 			{"get list watch", "deployments.apps", shop},
 			{"get update", "deployments.apps/scale", shop},
 			{"create get update", "leases.coordination.k8s.io", systemNamespace},
 		})
 	})
-	w.do("what would be dangerous it has not", func(w *testEnv) {
-		n := w.mayAll(false, operator, never)
+	w.step("what would be dangerous it has not", func(w *testEnv) {
+		n := w.expectAccess(false, operator, forbiddenRequests)
 		w.report("- %d SubjectAccessReviews about wildcards, Secrets, Pods, `exec`, updates of Deployments, roles, tokens, nodes and others' leases: all denied", n)
 	})
-	w.do("its own token is refused", (*testEnv).tokenIsRefused)
+	w.step("its own token is refused", (*testEnv).tokenIsRefused)
 }
 
-// request is what somebody may or may not do: some verbs, on a resource as
-// resource.group/subresource, in a namespace; "" means all of the cluster.
+// request describes access checks: space-separated verbs, a resource.group/subresource, and a
+// namespace. An empty namespace means cluster-wide.
 type request struct{ verbs, resource, namespace string }
 
-// everyVerb of resources.
 const everyVerb = "get list watch create update patch delete deletecollection"
 
-// never are requests that nobody may grant the operator of a whole cluster.
-var never = []request{
+// forbiddenRequests must be denied even for a cluster-wide install.
+var forbiddenRequests = []request{
 	{"* get", "*.*", ""},
 	{"* get", "*.*", systemNamespace},
 	{"* get update", "*.apps", shop},
@@ -86,28 +85,28 @@ var never = []request{
 	{"get list create update", "configmaps", systemNamespace},
 }
 
-// mayAll asks the API server about each verb of requests, and gives how many there were.
-func (w *testEnv) mayAll(want bool, who string, requests []request) int {
+// expectAccess runs a SubjectAccessReview for each verb and returns the number of reviews.
+func (w *testEnv) expectAccess(want bool, user string, requests []request) int {
 	w.Helper()
 	n := 0
 	for _, r := range requests {
 		for verb := range strings.FieldsSeq(r.verbs) {
 			n++
-			assert.Equal(w, want, w.may(who, verb, r.resource, r.namespace), "%s %s in %q", verb, r.resource, r.namespace)
+			assert.Equal(w, want, w.allowed(user, verb, r.resource, r.namespace), "%s %s in %q", verb, r.resource, r.namespace)
 		}
 	}
 	return n
 }
 
-func (w *testEnv) may(who, verb, resource, namespace string) bool {
+func (w *testEnv) allowed(user, verb, resource, namespace string) bool {
 	w.Helper()
 	resource, subresource, _ := strings.Cut(resource, "/")
-	of := schema.ParseGroupResource(resource)
-	in := strings.Split(who, ":")[2]
+	groupResource := schema.ParseGroupResource(resource)
+	userNamespace := strings.Split(user, ":")[2]
 	review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{
-		User: who, Groups: []string{"system:serviceaccounts", "system:serviceaccounts:" + in, "system:authenticated"},
+		User: user, Groups: []string{"system:serviceaccounts", "system:serviceaccounts:" + userNamespace, "system:authenticated"},
 		ResourceAttributes: &authorizationv1.ResourceAttributes{
-			Verb: verb, Group: of.Group, Resource: of.Resource, Subresource: subresource, Namespace: namespace,
+			Verb: verb, Group: groupResource.Group, Resource: groupResource.Resource, Subresource: subresource, Namespace: namespace,
 		},
 	}}
 	review, err := w.clientset.AuthorizationV1().SubjectAccessReviews().Create(w.Context(), review, metav1.CreateOptions{})
@@ -115,27 +114,27 @@ func (w *testEnv) may(who, verb, resource, namespace string) bool {
 	return review.Status.Allowed
 }
 
-// tokenIsRefused uses a token of the account, as somebody would who has read it in a pod.
+// tokenIsRefused checks what an attacker could do with a stolen operator token.
 func (w *testEnv) tokenIsRefused() {
-	answer, err := w.clientset.CoreV1().ServiceAccounts(systemNamespace).CreateToken(w.Context(), release, &authenticationv1.TokenRequest{}, metav1.CreateOptions{})
+	token, err := w.clientset.CoreV1().ServiceAccounts(systemNamespace).CreateToken(w.Context(), release, &authenticationv1.TokenRequest{}, metav1.CreateOptions{})
 	require.NoError(w, err)
 	config := rest.AnonymousClientConfig(w.config)
-	config.BearerToken = answer.Status.Token
-	as, err := kubernetes.NewForConfig(config)
+	config.BearerToken = token.Status.Token
+	clientset, err := kubernetes.NewForConfig(config)
 	require.NoError(w, err)
 
-	_, err = as.AppsV1().Deployments(shop).Get(w.Context(), "generator", metav1.GetOptions{})
-	require.NoError(w, err, "it is a token that works")
-	_, err = as.CoreV1().Secrets(systemNamespace).List(w.Context(), metav1.ListOptions{})
+	_, err = clientset.AppsV1().Deployments(shop).Get(w.Context(), "generator", metav1.GetOptions{})
+	require.NoError(w, err, "the token must be valid")
+	_, err = clientset.CoreV1().Secrets(systemNamespace).List(w.Context(), metav1.ListOptions{})
 	assert.True(w, apierrors.IsForbidden(err), "%v", err)
-	_, err = as.AppsV1().Deployments(shop).Patch(w.Context(), "generator", types.MergePatchType,
+	_, err = clientset.AppsV1().Deployments(shop).Patch(w.Context(), "generator", types.MergePatchType,
 		[]byte(`{"spec":{"template":{"metadata":{"labels":{"by":"thief"}}}}}`), metav1.PatchOptions{DryRun: []string{metav1.DryRunAll}})
 	assert.True(w, apierrors.IsForbidden(err), "%v", err)
-	pod := w.operators(release, systemNamespace)[0].Name
-	err = as.CoreV1().RESTClient().Post().Namespace(systemNamespace).Resource("pods").Name(pod).SubResource("exec").
+	pod := w.operatorPods(release, systemNamespace)[0].Name
+	err = clientset.CoreV1().RESTClient().Post().Namespace(systemNamespace).Resource("pods").Name(pod).SubResource("exec").
 		Param("command", "true").Do(w.Context()).Error()
 	assert.True(w, apierrors.IsForbidden(err), "%v", err)
-	_, err = as.CoreV1().Pods(shop).Create(w.Context(), &corev1.Pod{ObjectMeta: metav1.ObjectMeta{GenerateName: "by-thief-"}}, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
+	_, err = clientset.CoreV1().Pods(shop).Create(w.Context(), &corev1.Pod{ObjectMeta: metav1.ObjectMeta{GenerateName: "by-thief-"}}, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
 	assert.True(w, apierrors.IsForbidden(err), "%v", err)
 	w.report("- with a token of the account: it reads a Deployment; listing Secrets, changing a Deployment, making a pod and `exec` are forbidden")
 }

@@ -1,5 +1,5 @@
-// Command generator is the load of the acceptance: customers who order from a service,
-// as many items a second as they are told to, and remember who served them.
+// Command generator sends orders to the e2e service at a configurable rate of items per second, and
+// records which replicas served them.
 //
 //	POST /load?items=880   from now on 880 items a second, in 40 orders
 //	GET  /report           what has been ordered, and the first answer of each replica
@@ -31,12 +31,12 @@ func main() {
 	flag.Parse()
 	g := &generator{
 		to: *to, first: map[string]time.Time{},
-		// Each order is balanced by itself: no connection outlives it.
+		// Disable keep-alives so that each order is load-balanced separately.
 		client: &http.Client{Timeout: 5 * time.Second, Transport: &http.Transport{DisableKeepAlives: true}},
 	}
 	go g.run()
 	mux := http.NewServeMux()
-	mux.HandleFunc("POST /load", g.turn)
+	mux.HandleFunc("POST /load", g.setLoad)
 	mux.HandleFunc("GET /report", g.report)
 	mux.HandleFunc("/hanging/", func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() })
 	server := &http.Server{Addr: ":8080", Handler: mux, ReadHeaderTimeout: 5 * time.Second}
@@ -50,32 +50,30 @@ type generator struct {
 
 	mu       sync.Mutex
 	load     int
-	owed     int64 // what is still to be ordered, in billionths of an item
+	backlog  int64 // not yet ordered, in billionths of an item
 	answered int
 	failures []failure
 	failed   int
 	first    map[string]time.Time
 }
 
-// failure is an order that was not taken.
 type failure struct {
 	Time  time.Time `json:"time"`
 	Error string    `json:"error"`
 }
 
-// keptFailures bounds the memory of failures: the first ones tell most.
-const keptFailures = 100
+// maxFailures limits the stored failures. The earliest are kept because they are the most useful.
+const maxFailures = 100
 
-// run counts by the time that has passed: on a busy machine a tick may be missed, and the
-// load is to be what was asked for all the same.
+// run sizes orders by elapsed time, so that missed ticks on a busy machine do not lower the rate.
 func (g *generator) run() {
 	last := time.Now()
 	for range time.Tick(time.Second / ordersPerSecond) {
 		now := time.Now()
 		g.mu.Lock()
-		g.owed += int64(g.load) * now.Sub(last).Nanoseconds()
-		n := g.owed / int64(time.Second)
-		g.owed -= n * int64(time.Second)
+		g.backlog += int64(g.load) * now.Sub(last).Nanoseconds()
+		n := g.backlog / int64(time.Second)
+		g.backlog -= n * int64(time.Second)
 		g.mu.Unlock()
 		last = now
 		if n > 0 {
@@ -85,20 +83,20 @@ func (g *generator) run() {
 }
 
 func (g *generator) order(items int) {
-	by, err := g.post(items)
+	replica, err := g.post(items)
 	now := time.Now()
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if err != nil {
 		g.failed++
-		if len(g.failures) < keptFailures {
+		if len(g.failures) < maxFailures {
 			g.failures = append(g.failures, failure{now, err.Error()})
 		}
 		return
 	}
 	g.answered++
-	if _, known := g.first[by]; !known {
-		g.first[by] = now
+	if _, known := g.first[replica]; !known {
+		g.first[replica] = now
 	}
 }
 
@@ -119,7 +117,7 @@ func (g *generator) post(items int) (string, error) {
 	return string(body), err
 }
 
-func (g *generator) turn(w http.ResponseWriter, r *http.Request) {
+func (g *generator) setLoad(w http.ResponseWriter, r *http.Request) {
 	given := r.URL.Query().Get("items")
 	n, err := strconv.Atoi(given)
 	if err != nil || n < 0 || n > maxItems {
@@ -127,18 +125,18 @@ func (g *generator) turn(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	g.mu.Lock()
-	g.load, g.owed = n, 0
+	g.load, g.backlog = n, 0
 	g.mu.Unlock()
 }
 
 func (g *generator) report(w http.ResponseWriter, _ *http.Request) {
 	g.mu.Lock()
-	answer := map[string]any{
+	body := map[string]any{
 		"answered": g.answered, "failed": g.failed, "failures": append([]failure{}, g.failures...), "first": maps.Clone(g.first),
 	}
 	g.mu.Unlock()
 	w.Header().Set("Content-Type", "application/json")
-	if err := json.NewEncoder(w).Encode(answer); err != nil {
+	if err := json.NewEncoder(w).Encode(body); err != nil {
 		fmt.Fprintln(os.Stderr, "generator:", err)
 	}
 }

@@ -1,5 +1,4 @@
-# A Prometheus that finds pods by itself, and gives their series the labels of the
-# namespace and of the Deployment.
+# Prometheus discovers pods and labels their series with the namespace and Deployment.
 apiVersion: v1
 kind: Namespace
 metadata: {name: e2e-monitoring}
@@ -38,7 +37,7 @@ data:
           - {source_labels: [__meta_kubernetes_namespace], target_label: namespace}
           - {source_labels: [__meta_kubernetes_pod_name], target_label: pod}
           - {source_labels: [__meta_kubernetes_pod_label_app], target_label: deployment}
-      # The operator's own metrics are for accounts that may read them.
+      # The operator's metrics require an authorized ServiceAccount.
       - job_name: operator
         scheme: https
         scrape_interval: 2s

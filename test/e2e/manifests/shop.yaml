@@ -1,4 +1,4 @@
-# The load, and the Service that it goes to. The Deployment behind it is each story's.
+# The load generator and its target Service. Each scenario creates the backing Deployment.
 apiVersion: v1
 kind: Namespace
 metadata: {name: e2e-shop}

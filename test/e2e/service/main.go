@@ -1,5 +1,5 @@
-// Command service is what the acceptance scales: a shop that takes orders, counts
-// their items, and is ready some time after it has started.
+// Command service is the workload that the e2e tests scale. It accepts orders, counts their items, and
+// becomes ready after a delay.
 package main
 
 import (
@@ -20,7 +20,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 )
 
-// maxItems is the most that one order may hold: more than a customer who was held up owes.
+// maxItems limits one order. It exceeds the backlog of a stalled generator.
 const maxItems = 1_000_000
 
 var (
@@ -32,46 +32,46 @@ var (
 
 func main() {
 	readyAfter := flag.Duration("ready-after", 2*time.Second, "how long a replica needs before it takes orders")
-	goesOn := flag.Duration("goes-on", 3*time.Second, "how long a replica that is to end goes on, until nobody knows it any more")
+	shutdownDelay := flag.Duration("goes-on", 3*time.Second, "how long to keep serving after SIGTERM, while the endpoint is removed")
 	flag.Parse()
-	if err := run(*readyAfter, *goesOn); err != nil {
+	if err := run(*readyAfter, *shutdownDelay); err != nil {
 		fmt.Fprintln(os.Stderr, "service:", err)
 		os.Exit(1)
 	}
 }
 
-func run(readyAfter, goesOn time.Duration) error {
+func run(readyAfter, shutdownDelay time.Duration) error {
 	name, err := os.Hostname()
 	if err != nil {
 		return err
 	}
 	mux := http.NewServeMux()
 	mux.HandleFunc("POST /order", func(w http.ResponseWriter, r *http.Request) { order(w, r, name) })
-	mux.HandleFunc("GET /ready", tellReady)
+	mux.HandleFunc("GET /ready", serveReady)
 	mux.Handle("GET /metrics", promhttp.Handler())
 	server := &http.Server{Addr: ":8080", Handler: mux, ReadHeaderTimeout: 5 * time.Second}
 	time.AfterFunc(readyAfter, func() { ready.Store(true) })
-	ended := make(chan error, 1)
-	go func() { ended <- server.ListenAndServe() }()
+	serveErr := make(chan error, 1)
+	go func() { serveErr <- server.ListenAndServe() }()
 
-	asked := make(chan os.Signal, 1)
-	signal.Notify(asked, syscall.SIGTERM)
+	signals := make(chan os.Signal, 1)
+	signal.Notify(signals, syscall.SIGTERM)
 	select {
-	case err := <-ended:
+	case err := <-serveErr:
 		return err
-	case <-asked:
+	case <-signals:
 	}
 	select {
-	case err := <-ended:
+	case err := <-serveErr:
 		return err
-	case <-time.After(goesOn):
+	case <-time.After(shutdownDelay):
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second)
 	defer cancel()
-	return errors.Join(server.Shutdown(ctx), <-ended)
+	return errors.Join(server.Shutdown(ctx), <-serveErr)
 }
 
-// order takes an order of ?items=N, and says who took it.
+// order counts ?items=N and responds with the replica's name.
 func order(w http.ResponseWriter, r *http.Request, name string) {
 	n, err := strconv.Atoi(r.FormValue("items"))
 	if err != nil || n < 1 || n > maxItems {
@@ -82,9 +82,9 @@ func order(w http.ResponseWriter, r *http.Request, name string) {
 	fmt.Fprint(w, name)
 }
 
-func tellReady(w http.ResponseWriter, _ *http.Request) {
+func serveReady(w http.ResponseWriter, _ *http.Request) {
 	if ready.Load() {
 		return
 	}
-	http.Error(w, "it starts", http.StatusServiceUnavailable)
+	http.Error(w, "starting", http.StatusServiceUnavailable)
 }

@@ -12,44 +12,44 @@ import (
 	"example.com/platform/autoscale-operator/test/builders"
 )
 
-// namespaceGoes deletes a namespace in which Deployments are held.
-func (w *testEnv) namespaceGoes(operators int) {
+// namespaceDeletion deletes a namespace in which Deployments are held.
+func (w *testEnv) namespaceDeletion(operators int) {
 	w.Helper()
-	w.opensWarehouse()
+	w.setupWarehouse()
 	names := []string{"picking", "packing", "shipping"}
-	w.stocks("200", names...)
+	w.createWarehouseWorkloads("200", names...)
 	for _, name := range names {
-		w.reaches(warehouse, name, 2, soon)
-		w.settles(warehouse, name)
+		w.waitForReplicas(warehouse, name, 2, timeout)
+		w.waitForManaged(warehouse, name)
 	}
 	if operators == 0 {
 		w.kubectl("--namespace="+systemNamespace, "scale", "deployment", release, "--replicas=0")
-		w.end(release, systemNamespace)
+		w.waitForPodsGone(release, systemNamespace)
 	}
-	begun := time.Now()
+	start := time.Now()
 	w.removeNamespaces(warehouse)
-	took := time.Since(begun)
+	took := time.Since(start)
 	if operators == 0 {
 		w.kubectl("--namespace="+systemNamespace, "scale", "deployment", release, "--replicas=2")
-		w.rolledOut(systemNamespace, release)
+		w.waitForRollout(systemNamespace, release)
 	}
 	w.report("- a namespace with 3 held Deployments was gone %.0f s after its deletion, with %d replicas of the operator (Kubernetes waits for the pods first, and looks every few seconds)", took.Seconds(), operators)
 }
 
-// soldInShop is the load on the shop's service, for any namespace.
-var soldInShop = strings.ReplaceAll(load, "$namespace", `"`+shop+`"`)
+// crossNamespaceQuery returns the shop's load regardless of the AutoScaler's namespace.
+var crossNamespaceQuery = strings.ReplaceAll(load, "$namespace", `"`+shop+`"`)
 
-// opensWarehouse makes the warehouse's namespace, and a profile for what is sold in the
-// shop. Both are removed with what is in the namespace.
-func (w *testEnv) opensWarehouse() {
+// setupWarehouse creates the warehouse namespace and a profile for the shop's load, and registers
+// their cleanup.
+func (w *testEnv) setupWarehouse() {
 	w.Helper()
-	p := profile("sold", soldInShop)
+	p := profile("sold", crossNamespaceQuery)
 	w.create(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: warehouse}}, p)
 	w.Cleanup(func() { w.remove(p); w.removeNamespaces(warehouse) })
 }
 
-// stocks makes Deployments of the warehouse of 2 replicas, each with an AutoScaler.
-func (w *testEnv) stocks(perReplica string, names ...string) {
+// createWarehouseWorkloads creates a two-replica Deployment and an AutoScaler for each name.
+func (w *testEnv) createWarehouseWorkloads(perReplica string, names ...string) {
 	w.Helper()
 	for _, name := range names {
 		w.create(deployment(warehouse, name, 2),

@@ -19,34 +19,32 @@ import (
 	"example.com/platform/autoscale-operator/binding"
 )
 
-// record is what has happened to Deployments and pods, with the times at which it was
-// seen here.
-type record struct {
+// recorder collects Deployment and pod changes with the times at which they were observed.
+type recorder struct {
 	mu       sync.Mutex
 	changes  []change
 	replicas map[types.UID]int32
 	pods     map[types.UID]*podTimes
 }
 
-// change of a replica count; a Deployment's creation is one from 0.
+// change is a replica count change. A creation counts as a change from 0.
 type change struct {
 	seen            time.Time
 	namespace, name string
 	from, to        int32
-	// by is the field manager that spec.replicas has now.
+	// by is the field manager of spec.replicas after the change.
 	by string
 }
 
-// podTimes are the times of a pod of the sample service.
 type podTimes struct {
 	namespace, app, name string
 	created, ready       time.Time
 }
 
-// startRecord watches for as long as the acceptance lasts.
-func startRecord(w *testEnv) *record {
+// startRecorder watches until the suite ends.
+func startRecorder(w *testEnv) *recorder {
 	w.Helper()
-	r := &record{replicas: map[types.UID]int32{}, pods: map[types.UID]*podTimes{}}
+	r := &recorder{replicas: map[types.UID]int32{}, pods: map[types.UID]*podTimes{}}
 	ctx, cancel := context.WithCancel(context.WithoutCancel(w.Context()))
 	factory := informers.NewSharedInformerFactory(w.clientset, 0)
 	for informer, seen := range map[cache.SharedIndexInformer]func(any){
@@ -58,7 +56,7 @@ func startRecord(w *testEnv) *record {
 	}
 	factory.Start(ctx.Done())
 	w.Cleanup(func() { cancel(); factory.Shutdown() })
-	within, done := context.WithTimeout(ctx, soon)
+	within, done := context.WithTimeout(ctx, timeout)
 	defer done()
 	for kind, synced := range factory.WaitForCacheSync(within.Done()) {
 		require.True(w, synced, kind)
@@ -66,7 +64,7 @@ func startRecord(w *testEnv) *record {
 	return r
 }
 
-func (r *record) deployment(o any) {
+func (r *recorder) deployment(o any) {
 	d, ok := o.(*appsv1.Deployment)
 	if !ok {
 		return
@@ -80,7 +78,7 @@ func (r *record) deployment(o any) {
 	}
 }
 
-// ownerOfReplicas is who owns the count, by managedFields; of several, who came last.
+// ownerOfReplicas returns the most recent field manager of spec.replicas.
 func ownerOfReplicas(d *appsv1.Deployment) string {
 	var owner metav1.ManagedFieldsEntry
 	for i := range d.ManagedFields {
@@ -92,7 +90,7 @@ func ownerOfReplicas(d *appsv1.Deployment) string {
 	return owner.Manager
 }
 
-func (r *record) pod(o any) {
+func (r *recorder) pod(o any) {
 	p, ok := o.(*corev1.Pod)
 	if !ok {
 		return
@@ -112,8 +110,8 @@ func (r *record) pod(o any) {
 	}
 }
 
-// since are the changes of a Deployment's count from a time on.
-func (r *record) since(namespace, name string, from time.Time) []change {
+// since returns a Deployment's replica changes at or after from.
+func (r *recorder) since(namespace, name string, from time.Time) []change {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	var found []change
@@ -125,8 +123,8 @@ func (r *record) since(namespace, name string, from time.Time) []change {
 	return found
 }
 
-// podsSince are the pods of the service that were made from a time on, in their order.
-func (r *record) podsSince(from time.Time) []podTimes {
+// podsSince returns the service's pods created at or after from, oldest first.
+func (r *recorder) podsSince(from time.Time) []podTimes {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	var found []podTimes

@@ -14,30 +14,30 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 )
 
-// underAPlatform installs the chart as a dependency of a platform's chart, which also has a
-// Deployment, a MetricProfile and an AutoScaler. It takes over the CRDs of the release before.
-func (w *testEnv) underAPlatform() {
+// umbrellaInstall installs the chart as a dependency of an umbrella chart that also has a Deployment,
+// a MetricProfile and an AutoScaler. It adopts the previous release's CRDs.
+func (w *testEnv) umbrellaInstall() {
 	w.Helper()
-	w.uninstalls(release, systemNamespace)
-	chart := w.platform()
-	begun := time.Now()
-	w.mustUpgradePlatform(chart, "--take-ownership")
-	took := time.Since(begun)
-	w.reaches(second, "web", 4, 2*soon)
-	s := w.settles(second, "web")
+	w.uninstallAndVerify(release, systemNamespace)
+	chart := w.umbrellaChart()
+	start := time.Now()
+	w.mustUpgradeUmbrella(chart, "--take-ownership")
+	took := time.Since(start)
+	w.waitForReplicas(second, "web", 4, 2*timeout)
+	s := w.waitForManaged(second, "web")
 	w.report("- below a chart with a Deployment, a MetricProfile and an AutoScaler, one `helm install --wait` made all of it in %.0f s; then it was scaled to 4", took.Seconds())
 
-	w.mustUpgradePlatform(chart, "--set=autoscale-operator.logLevel=debug")
-	w.unchanged(s)
+	w.mustUpgradeUmbrella(chart, "--set=autoscale-operator.logLevel=debug")
+	w.expectUnchanged(s)
 	w.report("- its upgrade took the AutoScaler over as it was")
-	w.uninstalls(secondRelease, second)
+	w.uninstallAndVerify(secondRelease, second)
 	_, err := w.autoscaler(w.Context(), second, "web")
-	assert.True(w, apierrors.IsNotFound(err), "it is an object of the release now: %v", err)
+	assert.True(w, apierrors.IsNotFound(err), "the AutoScaler must be deleted with the release: %v", err)
 	w.removeNamespaces(second)
 }
 
-// platform is the umbrella of test/chart, with an image and a query that exist.
-func (w *testEnv) platform() string {
+// umbrellaChart copies the umbrella chart from test/chart and sets a real image and query.
+func (w *testEnv) umbrellaChart() string {
 	w.Helper()
 	dir := filepath.Join(w.TempDir(), "platform")
 	require.NoError(w, errors.Join(
@@ -47,7 +47,7 @@ func (w *testEnv) platform() string {
 	))
 	for file, edit := range map[string][2]string{
 		"deployment.yaml": {"registry.example.com/web:1", "localhost/service:e2e"},
-		"_objects.tpl":    {"load{namespace=$namespace, deployment=$target}", soldInShop},
+		"_objects.tpl":    {"load{namespace=$namespace, deployment=$target}", crossNamespaceQuery},
 	} {
 		path := filepath.Join(dir, "templates", file)
 		text, err := os.ReadFile(path)
@@ -58,14 +58,13 @@ func (w *testEnv) platform() string {
 	return dir
 }
 
-// mustUpgradePlatform installs or upgrades it: the values are the operator's own, one level
-// down.
-func (w *testEnv) mustUpgradePlatform(chart string, more ...string) {
+// mustUpgradeUmbrella installs or upgrades the umbrella chart, with the operator's values nested.
+func (w *testEnv) mustUpgradeUmbrella(chart string, more ...string) {
 	w.Helper()
-	const below = "autoscale-operator."
+	const prefix = "autoscale-operator."
 	w.helm(append([]string{
 		"upgrade", "--install", secondRelease, chart, "--namespace=" + second, "--create-namespace", "--wait", "--timeout=3m",
-		"--set=" + below + "image.repository=" + repository + "," + below + "image.tag=" + presentTag,
-		"--set=" + below + "config.endpoints[0].name=main," + below + "config.endpoints[0].url=http://prometheus." + monitoring + ":9090",
+		"--set=" + prefix + "image.repository=" + repository + "," + prefix + "image.tag=" + currentTag,
+		"--set=" + prefix + "config.endpoints[0].name=main," + prefix + "config.endpoints[0].url=http://prometheus." + monitoring + ":9090",
 	}, more...)...)
 }

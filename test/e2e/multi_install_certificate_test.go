@@ -26,23 +26,22 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// keeper is somebody who keeps the serving certificate of the second install by hand: a
-// CA of their own, the Secret, and the bundles of the webhook configurations.
-type keeper struct {
+// manualIssuer manages the second install's certificate as an administrator would: the CA, the Secret
+// and the webhook CA bundles.
+type manualIssuer struct {
 	*testEnv
 	secret string
 	ca     *x509.Certificate
 	key    *ecdsa.PrivateKey
 	bundle []byte // The CA as PEM.
-	// until is when the certificate in the Secret expires.
-	until time.Time
+	// notAfter is when the certificate in the Secret expires.
+	notAfter time.Time
 }
 
-// keepsCertificate makes the Secret, with a certificate of this life, in the namespace of
-// the install that is to come.
-func (w *testEnv) keepsCertificate(life time.Duration) *keeper {
+// newManualIssuer creates a CA and the serving Secret. Call it before the second install.
+func (w *testEnv) newManualIssuer(lifetime time.Duration) *manualIssuer {
 	w.Helper()
-	k := &keeper{testEnv: w, secret: "kept-by-hand"}
+	k := &manualIssuer{testEnv: w, secret: "kept-by-hand"}
 	var err error
 	k.key, err = pki.GenerateECPrivateKey(pki.ECCurve256)
 	require.NoError(w, err)
@@ -53,19 +52,19 @@ func (w *testEnv) keepsCertificate(life time.Duration) *keeper {
 	}
 	k.bundle, k.ca, err = pki.SignCertificate(template, template, k.key.Public(), k.key)
 	require.NoError(w, err)
-	w.create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: second, Name: k.secret}, Type: corev1.SecretTypeTLS, Data: k.issue(life)})
+	w.create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: second, Name: k.secret}, Type: corev1.SecretTypeTLS, Data: k.issue(lifetime)})
 	return k
 }
 
-// issue gives the data of a Secret, with a new certificate.
-func (k *keeper) issue(life time.Duration) map[string][]byte {
+// issue returns Secret data with a new certificate.
+func (k *manualIssuer) issue(lifetime time.Duration) map[string][]byte {
 	k.Helper()
 	key, err := pki.GenerateECPrivateKey(pki.ECCurve256)
 	require.NoError(k, err)
-	k.until = time.Now().Add(life).Truncate(time.Second)
+	k.notAfter = time.Now().Add(lifetime).Truncate(time.Second)
 	certificate, _, err := pki.SignCertificate(&x509.Certificate{
-		SerialNumber: big.NewInt(k.until.Unix()), DNSNames: []string{secondName + "-webhook." + second + ".svc"},
-		NotBefore: time.Now().Add(-time.Minute), NotAfter: k.until,
+		SerialNumber: big.NewInt(k.notAfter.Unix()), DNSNames: []string{secondName + "-webhook." + second + ".svc"},
+		NotBefore: time.Now().Add(-time.Minute), NotAfter: k.notAfter,
 		KeyUsage: x509.KeyUsageDigitalSignature, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
 	}, k.ca, key.Public(), k.key)
 	require.NoError(k, err)
@@ -74,15 +73,14 @@ func (k *keeper) issue(life time.Duration) map[string][]byte {
 	return map[string][]byte{corev1.TLSCertKey: certificate, corev1.TLSPrivateKeyKey: private}
 }
 
-// tells the API server which CA to trust.
-func (k *keeper) tells() {
+func (k *manualIssuer) injectCABundle() {
 	k.Helper()
 	var v admissionv1.ValidatingWebhookConfiguration
 	var m admissionv1.MutatingWebhookConfiguration
 	key := client.ObjectKey{Name: secondName}
 	require.NoError(k, errors.Join(k.client.Get(k.Context(), key, &v), k.client.Get(k.Context(), key, &m)))
 	for i := range v.Webhooks {
-		require.Empty(k, v.Webhooks[i].ClientConfig.CABundle, "nobody else does")
+		require.Empty(k, v.Webhooks[i].ClientConfig.CABundle, "the CA bundle must not be injected in provided mode")
 		v.Webhooks[i].ClientConfig.CABundle = k.bundle
 	}
 	for i := range m.Webhooks {
@@ -91,48 +89,48 @@ func (k *keeper) tells() {
 	require.NoError(k, errors.Join(k.client.Update(k.Context(), &v), k.client.Update(k.Context(), &m)))
 }
 
-// expires waits for the end of the certificate, and for what comes of it, and renews it.
-func (k *keeper) expires(w *testEnv) {
-	before := w.operators(secondRelease, second)
+// expireAndRenew lets the certificate expire, checks the effects, and renews it.
+func (k *manualIssuer) expireAndRenew(w *testEnv) {
+	before := w.operatorPods(secondRelease, second)
 	require.Len(w, before, 2)
-	require.True(w, time.Now().Before(k.until), "the install took longer than the certificate lives: %s", k.until)
+	require.True(w, time.Now().Before(k.notAfter), "the install took longer than the certificate lives: %s", k.notAfter)
 	for i := range before {
-		k.servesUntil(w, &before[i], k.until)
+		k.expectExpiryMetric(w, &before[i], k.notAfter)
 	}
 
-	w.until("both replicas to be not ready", time.Until(k.until)+soon, func(ctx context.Context) error { return w.ready(ctx, 0) })
-	after := time.Since(k.until)
-	assert.Positive(w, after, "not before it had expired")
+	w.eventually("both replicas to be not ready", time.Until(k.notAfter)+timeout, func(ctx context.Context) error { return w.checkReadyReplicas(ctx, 0) })
+	after := time.Since(k.notAfter)
+	assert.Positive(w, after, "replicas became unready before the certificate expired")
 	for i := range before {
 		output := w.readyz(before[i].Name)
-		assert.Contains(w, output, "the certificate expired at "+k.until.UTC().Format(time.RFC3339)+" and was not renewed")
+		assert.Contains(w, output, "the certificate expired at "+k.notAfter.UTC().Format(time.RFC3339)+" and was not renewed")
 		assert.Contains(w, output, "[+]caches ok")
 	}
-	err := w.client.Create(w.Context(), w.wrong(warehouse), client.DryRunAll)
-	require.ErrorContains(w, err, "failed calling webhook", "what nobody has checked is not admitted")
-	w.refusesWrong(shop)
+	err := w.client.Create(w.Context(), w.invalidAutoScaler(warehouse), client.DryRunAll)
+	require.ErrorContains(w, err, "failed calling webhook", "admission must fail closed")
+	w.waitForInvalidDenied(shop)
 
-	old := k.until
+	old := k.notAfter
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: second, Name: k.secret}}
 	require.NoError(w, w.client.Get(w.Context(), client.ObjectKeyFromObject(secret), secret))
 	secret.Data = k.issue(time.Hour)
 	require.NoError(w, w.client.Update(w.Context(), secret))
-	renewed := w.until("both replicas to be ready again", 2*soon, func(ctx context.Context) error { return w.ready(ctx, 2) })
-	w.refusesWrong(warehouse)
-	now := w.operators(secondRelease, second)
+	renewed := w.eventually("both replicas to be ready again", 2*timeout, func(ctx context.Context) error { return w.checkReadyReplicas(ctx, 2) })
+	w.waitForInvalidDenied(warehouse)
+	now := w.operatorPods(secondRelease, second)
 	require.Len(w, now, 2)
 	for i := range now {
 		assert.Zero(w, now[i].Status.ContainerStatuses[0].RestartCount)
 		assert.Contains(w, []string{before[0].Name, before[1].Name}, now[i].Name)
-		k.servesUntil(w, &now[i], k.until)
+		k.expectExpiryMetric(w, &now[i], k.notAfter)
 	}
-	assert.True(w, k.until.After(old))
+	assert.True(w, k.notAfter.After(old))
 	w.report("- a certificate that expires: both replicas were not ready %.0f s later, and `/readyz` says why; the other install went on. "+
 		"A new one in the Secret: ready again after %.0f s, without a restart", after.Seconds(), renewed.Seconds())
 }
 
-// ready is nil when so many replicas of the second install are.
-func (w *testEnv) ready(ctx context.Context, want int) error {
+// checkReadyReplicas returns nil if exactly want replicas of the second install are ready.
+func (w *testEnv) checkReadyReplicas(ctx context.Context, want int) error {
 	pods, err := w.podsOf(ctx, secondRelease, second)
 	if err != nil {
 		return err
@@ -151,25 +149,25 @@ func (w *testEnv) ready(ctx context.Context, want int) error {
 	return nil
 }
 
-// readyz is what a replica of the second install says of its readiness.
+// readyz returns the /readyz body of an unready replica of the second install.
 func (w *testEnv) readyz(pod string) string {
 	w.Helper()
 	output, err := w.clientset.CoreV1().Pods(second).ProxyGet("http", pod, "8081", "readyz", nil).DoRaw(w.Context())
-	require.Error(w, err, "it is not ready")
+	require.Error(w, err, "readyz must fail")
 	return string(output)
 }
 
-// servesUntil compares the metric of a replica's certificate with when it expires.
-func (k *keeper) servesUntil(w *testEnv, pod *corev1.Pod, until time.Time) {
+// expectExpiryMetric checks that a replica exports notAfter as its certificate's expiry time.
+func (k *manualIssuer) expectExpiryMetric(w *testEnv, pod *corev1.Pod, notAfter time.Time) {
 	w.Helper()
-	if !w.callsPods() {
+	if !w.canReachPods() {
 		return
 	}
-	answer, err := w.clientset.CoreV1().ServiceAccounts(monitoring).CreateToken(w.Context(), "prometheus", &authenticationv1.TokenRequest{}, metav1.CreateOptions{})
+	token, err := w.clientset.CoreV1().ServiceAccounts(monitoring).CreateToken(w.Context(), "prometheus", &authenticationv1.TokenRequest{}, metav1.CreateOptions{})
 	require.NoError(w, err)
 	request, err := http.NewRequestWithContext(w.Context(), http.MethodGet, "https://"+net.JoinHostPort(pod.Status.PodIP, "8443")+"/metrics", http.NoBody)
 	require.NoError(w, err)
-	request.Header.Set("Authorization", "Bearer "+answer.Status.Token)
+	request.Header.Set("Authorization", "Bearer "+token.Status.Token)
 	roots := x509.NewCertPool()
 	roots.AddCert(k.ca)
 	scraper := &http.Client{Timeout: 10 * time.Second, Transport: &http.Transport{TLSClientConfig: &tls.Config{
@@ -181,6 +179,6 @@ func (k *keeper) servesUntil(w *testEnv, pod *corev1.Pod, until time.Time) {
 	text, err := io.ReadAll(response.Body)
 	require.NoError(w, err)
 	require.Equal(w, http.StatusOK, response.StatusCode, string(text))
-	want := fmt.Sprintf("\nautoscale_serving_certificate_not_after_timestamp_seconds %g\n", float64(until.Unix()))
+	want := fmt.Sprintf("\nautoscale_serving_certificate_not_after_timestamp_seconds %g\n", float64(notAfter.Unix()))
 	assert.Contains(w, string(text), want)
 }

@@ -26,15 +26,15 @@ import (
 	"example.com/platform/autoscale-operator/test/builders"
 )
 
-// loadOf4 asks for 4 replicas, and what a busy machine makes of it for no more. Should it
-// be measured as less for a while, longWindow holds.
+// loadOf4 yields 4 replicas, with headroom for noise on a busy machine. longWindow prevents a
+// scale-down if the load is briefly measured too low.
 const (
 	loadOf4    = 340
 	longWindow = 600
 )
 
-// held is a Deployment in the hands of an AutoScaler, as it was once it had settled.
-type held struct {
+// snapshot is the steady state of a managed Deployment.
+type snapshot struct {
 	autoscaler *v1alpha1.AutoScaler
 	binding    *v1alpha1.ScaleBinding
 	pods       map[types.UID]int32
@@ -42,59 +42,59 @@ type held struct {
 	settled    time.Time
 }
 
-// life leads a release through all that helm does with one while it holds a
-// service under load: whatever becomes of the release, nothing becomes of the service.
-func (w *testEnv) life() {
-	s := w.holdsService()
+// lifecycle uninstalls, installs, upgrades and rolls back the release, and checks that a managed
+// service under load is unaffected.
+func (w *testEnv) lifecycle() {
+	s := w.setupManagedService()
 	steps := []struct {
 		name string
-		tell func(*testEnv)
+		run  func(*testEnv)
 	}{
 		{"FC-45 uninstalled, it leaves everything as it is", func(w *testEnv) {
-			w.uninstalls(release, systemNamespace)
+			w.uninstallAndVerify(release, systemNamespace)
 			w.report("- `helm uninstall`: CRDs, AutoScaler and ScaleBinding stay; writes of the count and AutoScalers pass")
 		}},
-		{"the previous version goes on with what it finds", (*testEnv).installsPrevious},
-		{"FC-44 FC-49 an upgrade brings the CRDs along and keeps the bundles", (*testEnv).upgradesToPresent},
-		{"FC-49 a configuration replaced without its bundles gets them back", (*testEnv).bundlesComeBack},
-		{"a rollback", (*testEnv).rollsBack},
-		{"FC-46 below a chart of a platform's own, in one command", (*testEnv).underAPlatform},
-		{"installed again", (*testEnv).reinstalls},
+		{"the previous version goes on with what it finds", (*testEnv).installPrevious},
+		{"FC-44 FC-49 an upgrade brings the CRDs along and keeps the bundles", (*testEnv).upgradeToCurrent},
+		{"FC-49 a configuration replaced without its bundles gets them back", (*testEnv).caBundleReinjection},
+		{"a rollback", (*testEnv).rollback},
+		{"FC-46 below a chart of a platform's own, in one command", (*testEnv).umbrellaInstall},
+		{"installed again", (*testEnv).reinstall},
 	}
 	for _, step := range steps {
-		require.True(w, w.do(step.name, func(w *testEnv) { step.tell(w); w.unchanged(s) }), "the next step needs this one")
+		require.True(w, w.step(step.name, func(w *testEnv) { step.run(w); w.expectUnchanged(s) }), "the next step needs this one")
 	}
 	for _, replicas := range []int{2, 0} {
-		w.do(fmt.Sprintf("a namespace with held Deployments goes, with %d replicas of the operator", replicas), func(w *testEnv) { w.namespaceGoes(replicas) })
+		w.step(fmt.Sprintf("a namespace with held Deployments goes, with %d replicas of the operator", replicas), func(w *testEnv) { w.namespaceDeletion(replicas) })
 	}
-	w.unchanged(s)
+	w.expectUnchanged(s)
 	w.report("- %s had %d replicas all the time: no write of its count, no pod restarted, the same AutoScaler, ScaleBinding, owner and epoch", service, s.replicas)
 }
 
-// holdsService gives a service under a constant load to an AutoScaler.
-func (w *testEnv) holdsService() held {
+// setupManagedService creates a service with an AutoScaler under constant load.
+func (w *testEnv) setupManagedService() snapshot {
 	w.Helper()
 	d := deployment(shop, service, 4)
 	p := profile("items", load)
-	// The noise of a real measurement, on a busy machine too, is no reason to move.
+	// The tolerance absorbs measurement noise, even on a busy machine.
 	a := builders.MakeAutoScaler(shop, service).Target(service).Metric("items", "items", fmt.Sprint(perReplica)).
 		Poll(5).Window(longWindow).Tolerance("0.25").Obj()
 	w.create(d, p)
-	w.order(loadOf4)
-	w.Cleanup(func() { w.order(0); w.remove(a, d, p) })
-	// What other stories asked for is still being measured for a while.
-	w.sees(func(items float64) bool { return items > loadOf4-50 && items < loadOf4+50 })
+	w.setLoad(loadOf4)
+	w.Cleanup(func() { w.setLoad(0); w.remove(a, d, p) })
+	// Wait until the load of earlier scenarios has left the query's range.
+	w.waitForLoad(func(items float64) bool { return items > loadOf4-50 && items < loadOf4+50 })
 	w.create(a)
-	w.reaches(shop, service, 4, 2*soon)
-	return w.settles(shop, service)
+	w.waitForReplicas(shop, service, 4, 2*timeout)
+	return w.waitForManaged(shop, service)
 }
 
-// settles gives what is there when an AutoScaler manages its Deployment.
-func (w *testEnv) settles(namespace, name string) held {
+// waitForManaged waits until an AutoScaler manages its Deployment and returns a snapshot.
+func (w *testEnv) waitForManaged(namespace, name string) snapshot {
 	w.Helper()
-	w.says(namespace, name, v1alpha1.ConditionReady, v1alpha1.ReasonManaging)
-	var s held
-	w.until("it to be held", soon, func(ctx context.Context) (err error) {
+	w.waitForCondition(namespace, name, v1alpha1.ConditionReady, v1alpha1.ReasonManaging)
+	var s snapshot
+	w.eventually("the binding to be Held", timeout, func(ctx context.Context) (err error) {
 		if s.binding, err = w.binding(ctx, namespace, name); err == nil && s.binding.Status.Phase != v1alpha1.PhaseHeld {
 			err = fmt.Errorf("the binding is %+v", s.binding.Status)
 		}
@@ -103,14 +103,14 @@ func (w *testEnv) settles(namespace, name string) held {
 	var err error
 	s.autoscaler, err = w.autoscaler(w.Context(), namespace, name)
 	require.NoError(w, err)
-	s.replicas, _, err = w.counts(w.Context(), namespace, name)
+	s.replicas, _, err = w.replicaCounts(w.Context(), namespace, name)
 	require.NoError(w, err)
 	s.pods, s.settled = w.restarts(namespace, name), time.Now()
 	require.Len(w, s.pods, int(s.replicas))
 	return s
 }
 
-// restarts are how often the pods of a service were restarted.
+// restarts returns the restart count of each pod of a service.
 func (w *testEnv) restarts(namespace, name string) map[types.UID]int32 {
 	w.Helper()
 	var list corev1.PodList
@@ -124,8 +124,8 @@ func (w *testEnv) restarts(namespace, name string) map[types.UID]int32 {
 	return restarts
 }
 
-// unchanged checks that all of it is as it was, and that nothing has happened in between.
-func (w *testEnv) unchanged(s held) {
+// expectUnchanged checks that the objects match the snapshot and that no scaling happened since.
+func (w *testEnv) expectUnchanged(s snapshot) {
 	w.Helper()
 	namespace, name := s.autoscaler.Namespace, s.autoscaler.Name
 	a, err := w.autoscaler(w.Context(), namespace, name)
@@ -137,15 +137,15 @@ func (w *testEnv) unchanged(s held) {
 	assert.Equal(w, s.binding.UID, b.UID)
 	assert.Equal(w, s.binding.Spec, b.Spec)
 	assert.Equal(w, v1alpha1.PhaseHeld, b.Status.Phase)
-	w.untouched(namespace, name, s.settled)
+	w.expectNoScaling(namespace, name, s.settled)
 	assert.Equal(w, s.pods, w.restarts(namespace, name))
 }
 
-// evaluates waits until a replica leads, from now on, and manages the service.
-func (w *testEnv) evaluates() {
+// waitForActiveLeader waits for a new lease renewal and for the service to be managed.
+func (w *testEnv) waitForActiveLeader() {
 	w.Helper()
 	since := time.Now()
-	w.until("an operator to lead", soon, func(ctx context.Context) error {
+	w.eventually("an operator to lead", timeout, func(ctx context.Context) error {
 		leases, err := w.clientset.CoordinationV1().Leases(systemNamespace).List(ctx, metav1.ListOptions{})
 		if err != nil {
 			return err
@@ -157,43 +157,43 @@ func (w *testEnv) evaluates() {
 		}
 		return errors.New("no lease was renewed")
 	})
-	w.says(shop, service, v1alpha1.ConditionReady, v1alpha1.ReasonManaging)
+	w.waitForCondition(shop, service, v1alpha1.ConditionReady, v1alpha1.ReasonManaging)
 }
 
-func (w *testEnv) uninstalls(name, namespace string) {
+func (w *testEnv) uninstallAndVerify(name, namespace string) {
 	w.Helper()
 	w.helm("uninstall", name, "--namespace="+namespace, "--wait")
-	w.end(name, namespace)
-	// With nobody there, nobody is refused, and nothing waits for an answer. The API server
-	// forgets a policy a moment after it is deleted.
-	w.until("the count to be anybody's", soon, func(context.Context) error {
-		_, err := w.scalesByHand(shop, service)
+	w.waitForPodsGone(name, namespace)
+	// After the uninstall, no policy or webhook may block requests. The API server takes a moment to drop
+	// a deleted policy.
+	w.eventually("manual scaling to be allowed", timeout, func(context.Context) error {
+		_, err := w.dryRunScale(shop, service)
 		return err
 	})
-	require.NoError(w, w.client.Create(w.Context(), w.wrong(shop), client.DryRunAll))
+	require.NoError(w, w.client.Create(w.Context(), w.invalidAutoScaler(shop), client.DryRunAll))
 }
 
-// end waits until no pod of a release is left, not even one that is ending.
-func (w *testEnv) end(name, namespace string) {
+// waitForPodsGone waits until a release has no pods, including terminating ones.
+func (w *testEnv) waitForPodsGone(name, namespace string) {
 	w.Helper()
-	w.until("its pods to be gone", soon, func(ctx context.Context) error {
+	w.eventually("the release's pods to be gone", timeout, func(ctx context.Context) error {
 		var pods corev1.PodList
 		err := w.client.List(ctx, &pods, client.InNamespace(namespace), client.MatchingLabels{podLabel: name})
 		if err == nil && len(pods.Items) > 0 {
-			err = fmt.Errorf("there are %d", len(pods.Items))
+			err = fmt.Errorf("%d pods remain", len(pods.Items))
 		}
 		return err
 	})
 }
 
-// wrong is an AutoScaler that an operator refuses, and the schema does not.
-func (w *testEnv) wrong(namespace string) *v1alpha1.AutoScaler {
+// invalidAutoScaler passes schema validation but is denied by the webhook.
+func (w *testEnv) invalidAutoScaler(namespace string) *v1alpha1.AutoScaler {
 	a := builders.MakeAutoScaler(namespace, "trial").Target("trial").Metric("items", "items", "100").Obj()
 	a.Spec.Schedules = []v1alpha1.Schedule{{Name: "never", Start: "61 * * * *", DurationSeconds: 60, Freeze: v1alpha1.FreezeAll}}
 	return a
 }
 
-// shortNames are those of AutoScalers, which the previous chart has not.
+// shortNames returns the AutoScaler CRD's short names. The previous chart has none.
 func (w *testEnv) shortNames() []string {
 	w.Helper()
 	var crd apiextensionsv1.CustomResourceDefinition
@@ -201,18 +201,18 @@ func (w *testEnv) shortNames() []string {
 	return crd.Spec.Names.ShortNames
 }
 
-// runs checks that each pod of the release has an image of this tag, and that admission
+// expectVersion checks that each pod of the release has an image of this tag, and that admission
 // and scaling work.
-func (w *testEnv) runs(tag string) {
+func (w *testEnv) expectVersion(tag string) {
 	w.Helper()
-	pods := w.operators(release, systemNamespace)
+	pods := w.operatorPods(release, systemNamespace)
 	require.Len(w, pods, 2)
 	for i := range pods {
 		assert.Equal(w, repository+":"+tag, pods[i].Spec.Containers[0].Image)
 		assert.Zero(w, pods[i].Status.ContainerStatuses[0].RestartCount)
 	}
-	w.proveAdmission()
-	w.evaluates()
+	w.helmTest()
+	w.waitForActiveLeader()
 }
 
 // previousChart returns a copy of the chart as an older version: its AutoScalers have no
@@ -228,75 +228,75 @@ func (w *testEnv) previousChart() string {
 	return dir
 }
 
-func (w *testEnv) installsPrevious() {
+func (w *testEnv) installPrevious() {
 	w.Helper()
-	// As it is where that version came first: of a CRD that is there Helm takes nothing away.
+	// Simulate the older CRD, because Helm does not remove fields from one that already exists.
 	w.kubectl("patch", "customresourcedefinition", "autoscalers"+groupSuffix, "--type=json", `--patch=[{"op":"remove","path":"/spec/names/shortNames"}]`)
-	begun := time.Now()
+	start := time.Now()
 	w.mustUpgrade(w.previousChart(), release, systemNamespace, "--set=image.tag="+previousTag)
-	took := time.Since(begun)
+	took := time.Since(start)
 	assert.Empty(w, w.shortNames())
-	w.runs(previousTag)
+	w.expectVersion(previousTag)
 	w.report("- the previous version is installed after %.0f s; it goes on with the AutoScaler and the ScaleBinding that it finds", took.Seconds())
 }
 
-func (w *testEnv) upgradesToPresent() {
+func (w *testEnv) upgradeToCurrent() {
 	w.Helper()
-	bundle, err := w.trusted(w.Context())
+	bundle, err := w.caBundle(w.Context())
 	require.NoError(w, err)
-	w.admitsWhile("helm upgrade", func() { w.mustUpgrade(w.chart(), release, systemNamespace, "--rollback-on-failure") })
+	w.expectAdmissionDuring("helm upgrade", func() { w.mustUpgrade(w.chart(), release, systemNamespace, "--rollback-on-failure") })
 	assert.Equal(w, []string{"asc"}, w.shortNames())
-	after, err := w.trusted(w.Context())
+	after, err := w.caBundle(w.Context())
 	require.NoError(w, err)
 	assert.Equal(w, string(bundle), string(after))
-	w.servesWhatIsTrusted()
-	w.runs(presentTag)
+	w.verifyServingCerts()
+	w.expectVersion(currentTag)
 	w.report("- the upgrade: the CRDs have what is new, and the CA bundles are the same as before")
 }
 
-func (w *testEnv) rollsBack() {
+func (w *testEnv) rollback() {
 	w.Helper()
-	bundle, err := w.trusted(w.Context())
+	bundle, err := w.caBundle(w.Context())
 	require.NoError(w, err)
-	w.admitsWhile("helm rollback", func() {
+	w.expectAdmissionDuring("helm rollback", func() {
 		w.helm("rollback", release, "1", "--namespace="+systemNamespace, "--wait", "--timeout=3m")
 	})
-	assert.Empty(w, w.shortNames(), "the CRDs go back, too")
-	after, err := w.trusted(w.Context())
+	assert.Empty(w, w.shortNames(), "the CRDs must be rolled back too")
+	after, err := w.caBundle(w.Context())
 	require.NoError(w, err)
 	assert.Equal(w, string(bundle), string(after))
-	w.runs(previousTag)
+	w.expectVersion(previousTag)
 }
 
-func (w *testEnv) reinstalls() {
+func (w *testEnv) reinstall() {
 	w.Helper()
 	w.mustUpgrade(w.chart(), release, systemNamespace, "--take-ownership")
 	assert.Equal(w, []string{"asc"}, w.shortNames())
-	w.servesWhatIsTrusted()
-	w.runs(presentTag)
+	w.verifyServingCerts()
+	w.expectVersion(currentTag)
 }
 
-// admitsWhile asks for an AutoScaler that is right and one that is wrong, as dry runs, again
-// and again while something is done: each must be answered by the operator.
-func (w *testEnv) admitsWhile(what string, do func()) {
+// expectAdmissionDuring repeatedly dry-runs a valid and an invalid AutoScaler while do runs. The
+// operator must answer every request correctly.
+func (w *testEnv) expectAdmissionDuring(what string, do func()) {
 	w.Helper()
 	ctx, cancel := context.WithCancel(w.Context())
 	defer cancel()
-	var asking sync.WaitGroup
-	var asked int
+	var wg sync.WaitGroup
+	var requests int
 	var failed []string
-	asking.Go(func() {
-		ticker := time.NewTicker(lookEvery)
+	wg.Go(func() {
+		ticker := time.NewTicker(pollInterval)
 		defer ticker.Stop()
 		for ctx.Err() == nil {
-			asked++
-			right := builders.MakeAutoScaler(shop, "trial").Target("trial").Metric("items", "items", "100").Obj()
-			if err := w.client.Create(ctx, right, client.DryRunAll); err != nil && ctx.Err() == nil {
+			requests++
+			valid := builders.MakeAutoScaler(shop, "trial").Target("trial").Metric("items", "items", "100").Obj()
+			if err := w.client.Create(ctx, valid, client.DryRunAll); err != nil && ctx.Err() == nil {
 				failed = append(failed, fmt.Sprintf("%s: %v", time.Now().Format(time.TimeOnly), err))
 			}
-			err := w.client.Create(ctx, w.wrong(shop), client.DryRunAll)
-			if ctx.Err() == nil && (err == nil || !strings.Contains(err.Error(), wrongField)) {
-				failed = append(failed, fmt.Sprintf("%s: what is wrong: %v", time.Now().Format(time.TimeOnly), err))
+			err := w.client.Create(ctx, w.invalidAutoScaler(shop), client.DryRunAll)
+			if ctx.Err() == nil && (err == nil || !strings.Contains(err.Error(), invalidField)) {
+				failed = append(failed, fmt.Sprintf("%s: invalid AutoScaler: %v", time.Now().Format(time.TimeOnly), err))
 			}
 			select {
 			case <-ctx.Done():
@@ -304,23 +304,23 @@ func (w *testEnv) admitsWhile(what string, do func()) {
 			}
 		}
 	})
-	begun := time.Now()
+	start := time.Now()
 	do()
-	took := time.Since(begun)
+	took := time.Since(start)
 	cancel()
-	asking.Wait()
+	wg.Wait()
 	assert.Empty(w, failed, "an admission failed during %s", what)
-	assert.Greater(w, asked, 5)
-	w.report("- `%s` took %.0f s; meanwhile %d AutoScalers that are right were admitted, and as many that are wrong refused", what, took.Seconds(), asked)
+	assert.Greater(w, requests, 5)
+	w.report("- `%s` took %.0f s; meanwhile %d AutoScalers that are right were admitted, and as many that are wrong refused", what, took.Seconds(), requests)
 }
 
-// wrongField is in the operator's answer to what is wrong. The API server's schema accepts it.
-const wrongField = "spec.schedules[0].start"
+// invalidField is the field that the webhook reports for invalidAutoScaler.
+const invalidField = "spec.schedules[0].start"
 
-// bundlesComeBack does what a tool does that replaces an object by what it has rendered.
-func (w *testEnv) bundlesComeBack() {
+// caBundleReinjection simulates a tool that replaces the webhook configurations with rendered manifests.
+func (w *testEnv) caBundleReinjection() {
 	w.Helper()
-	bundle, err := w.trusted(w.Context())
+	bundle, err := w.caBundle(w.Context())
 	require.NoError(w, err)
 	var rendered []string
 	for document := range strings.SplitSeq(w.helm("get", "manifest", release, "--namespace="+systemNamespace), "\n---\n") {
@@ -334,23 +334,23 @@ func (w *testEnv) bundlesComeBack() {
 	path := filepath.Join(w.dir, "webhooks.yaml")
 	require.NoError(w, os.WriteFile(path, []byte(text), 0o600))
 
-	// Without a bundle and with one again: that is two generations, however fast.
-	before, begun := w.generation(), time.Now()
+	// Removing and reinjecting the bundle adds two generations, however fast the injector is.
+	before, start := w.generation(), time.Now()
 	w.kubectl("replace", "--filename="+path)
-	w.until("the bundles to be there again", soon, func(ctx context.Context) error {
-		now, err := w.trusted(ctx)
+	w.eventually("the CA bundles to be reinjected", timeout, func(ctx context.Context) error {
+		now, err := w.caBundle(ctx)
 		if err == nil && !bytes.Equal(now, bundle) {
-			err = errors.New("it is another one")
+			err = errors.New("the CA bundle differs")
 		}
 		return err
 	})
-	took := time.Since(begun)
+	took := time.Since(start)
 	assert.Equal(w, before+2, w.generation())
-	w.refusesWrong(shop)
+	w.waitForInvalidDenied(shop)
 	w.report("- `kubectl replace` of both webhook configurations without a `caBundle`: cert-manager's injector had put it back %.1f s after the command was given", took.Seconds())
 }
 
-// generation of the release's ValidatingWebhookConfiguration.
+// generation returns the generation of the release's ValidatingWebhookConfiguration.
 func (w *testEnv) generation() int64 {
 	w.Helper()
 	var v admissionv1.ValidatingWebhookConfiguration

@@ -27,13 +27,13 @@ import (
 //go:embed manifests
 var manifests embed.FS
 
-// Where things of a run are; all of it is removed.
+// The suite's namespaces. All are deleted afterwards.
 const (
 	shop            = "e2e-shop"
 	monitoring      = "e2e-monitoring"
 	systemNamespace = "autoscale-operator-system"
-	// second is for the second of two installs, warehouse for what it scales. third is there
-	// only if an install is not refused that should be.
+	// second holds the second install, and warehouse its workloads. third exists only if an overlapping
+	// install is wrongly accepted.
 	second    = "e2e-second"
 	warehouse = "e2e-warehouse"
 	third     = "e2e-third"
@@ -41,19 +41,18 @@ const (
 
 var (
 	namespaces = []string{shop, warehouse, systemNamespace, second, third, monitoring}
-	// releases are in these namespaces.
+	// releases maps release names to namespaces.
 	releases = map[string]string{release: systemNamespace, secondRelease: second, thirdRelease: third}
 )
 
-// service is the Deployment that gets the load, and the name of all that is for it.
+// service names the Deployment under load and its related objects.
 const service = "order-service"
 
-// perReplica is what a replica carries, in items a second: the figure of the seed's
-// experiment.
+// perReplica is the capacity of one replica, in items per second.
 const perReplica = 100
 
-// openShop starts what measures and what orders.
-func (w *testEnv) openShop() {
+// deployFixtures starts Prometheus and the load generator.
+func (w *testEnv) deployFixtures() {
 	w.Helper()
 	for _, name := range []string{"monitoring.yaml", "shop.yaml"} {
 		text, err := manifests.ReadFile("manifests/" + name)
@@ -62,17 +61,16 @@ func (w *testEnv) openShop() {
 		require.NoError(w, os.WriteFile(path, text, 0o600))
 		w.kubectl("apply", "--server-side", "--filename="+path)
 	}
-	w.rolledOut(monitoring, "prometheus")
-	w.rolledOut(shop, "generator")
+	w.waitForRollout(monitoring, "prometheus")
+	w.waitForRollout(shop, "generator")
 }
 
-// rolledOut waits until all replicas of a Deployment are ready.
-func (w *testEnv) rolledOut(namespace, name string) {
+func (w *testEnv) waitForRollout(namespace, name string) {
 	w.Helper()
-	w.kubectl("--namespace="+namespace, "rollout", "status", "deployment/"+name, "--timeout="+soon.String())
+	w.kubectl("--namespace="+namespace, "rollout", "status", "deployment/"+name, "--timeout="+timeout.String())
 }
 
-// deployment is one of the sample service.
+// deployment returns a Deployment of the sample service.
 func deployment(namespace, name string, replicas int32) *appsv1.Deployment {
 	d := builders.Deployment(namespace, name, replicas)
 	labels := map[string]string{"app": name}
@@ -104,11 +102,10 @@ func deployment(namespace, name string, replicas int32) *appsv1.Deployment {
 	return d
 }
 
-// load is the query for the items that a namespace's order-service takes a second. Its
-// window is short, so that a run does not last for hours.
+// load queries the items per second of a namespace's order-service. The range is short to keep the
+// suite fast.
 const load = `sum(rate(order_items_total{namespace=$namespace, deployment="` + service + `"}[15s]))`
 
-// profile asks Prometheus for a query.
 func profile(name, query string) *v1alpha1.MetricProfile {
 	p := builders.MakeMetricProfile(name).Obj()
 	p.Spec.Query = query
@@ -131,32 +128,32 @@ func (w *testEnv) remove(objects ...client.Object) {
 		require.NoError(w, client.IgnoreNotFound(err))
 	}
 	for _, o := range objects {
-		require.NoError(w, poll(ctx, soon, func(ctx context.Context) error {
+		require.NoError(w, poll(ctx, timeout, func(ctx context.Context) error {
 			if err := w.client.Get(ctx, client.ObjectKeyFromObject(o), o); err != nil {
 				return client.IgnoreNotFound(err)
 			}
-			return fmt.Errorf("%T %s is still there", o, o.GetName())
+			return fmt.Errorf("%T %s still exists", o, o.GetName())
 		}))
 	}
 }
 
-// order sets the load on the service, in items a second.
-func (w *testEnv) order(items int) {
+// setLoad sets the generator's rate in items per second.
+func (w *testEnv) setLoad(items int) {
 	w.Helper()
-	w.until("the load to be set", soon, func(ctx context.Context) error {
+	w.eventually("the load to be set", timeout, func(ctx context.Context) error {
 		return w.clientset.CoreV1().RESTClient().Post().Namespace(shop).Resource("services").Name("http:generator:http").
 			SubResource("proxy").Suffix("load").Param("items", strconv.Itoa(items)).Do(ctx).Error()
 	})
 }
 
-// orders is what became of the load.
+// orders is the generator's report.
 type orders struct {
 	Answered, Failed int
 	Failures         []struct {
 		Time  time.Time
 		Error string
 	}
-	// First is when each replica, by the name of its pod, first answered.
+	// First maps each pod name to the time of its first response.
 	First map[string]time.Time
 }
 
@@ -169,33 +166,33 @@ func (w *testEnv) orders() orders {
 	return o
 }
 
-// measured is what Prometheus answers; not there is an error.
-func (w *testEnv) measured(ctx context.Context, query string) (float64, error) {
+// queryPrometheus returns an error unless the result has exactly one series.
+func (w *testEnv) queryPrometheus(ctx context.Context, query string) (float64, error) {
 	body, err := w.clientset.CoreV1().Services(monitoring).
 		ProxyGet("http", "prometheus", "http", "api/v1/query", map[string]string{"query": query}).DoRaw(ctx)
 	if err != nil {
 		return 0, err
 	}
-	var answer struct {
+	var response struct {
 		Data struct{ Result []struct{ Value [2]any } }
 	}
-	if err := json.Unmarshal(body, &answer); err != nil {
+	if err := json.Unmarshal(body, &response); err != nil {
 		return 0, err
 	}
-	if n := len(answer.Data.Result); n != 1 {
+	if n := len(response.Data.Result); n != 1 {
 		return 0, fmt.Errorf("%s has %d series", query, n)
 	}
-	text, _ := answer.Data.Result[0].Value[1].(string)
+	text, _ := response.Data.Result[0].Value[1].(string)
 	return strconv.ParseFloat(text, 64)
 }
 
-// recommends waits until an AutoScaler of the shop recommends a count between two others. The
-// operator's metrics have it at once; the status may be five minutes old while the count stays.
-func (w *testEnv) recommends(name string, low, high int32) {
+// waitForRecommendation waits for a recommendation in [low, high]. It reads the operator's metrics,
+// because the status can be five minutes old while the replica count is unchanged.
+func (w *testEnv) waitForRecommendation(name string, low, high int32) {
 	w.Helper()
 	query := fmt.Sprintf("autoscale_recommended_replicas{namespace=%q, autoscaler=%q}", shop, name)
-	w.until(fmt.Sprintf("%s to recommend %d to %d replicas", name, low, high), soon, func(ctx context.Context) error {
-		count, err := w.measured(ctx, query)
+	w.eventually(fmt.Sprintf("%s to recommend %d to %d replicas", name, low, high), timeout, func(ctx context.Context) error {
+		count, err := w.queryPrometheus(ctx, query)
 		if err == nil && (count < float64(low) || count > float64(high)) {
 			err = fmt.Errorf("it recommends %v", count)
 		}
@@ -213,44 +210,43 @@ func (w *testEnv) binding(ctx context.Context, namespace, name string) (*v1alpha
 	return b, w.client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, b)
 }
 
-// counts are a Deployment's wanted and ready replicas.
-func (w *testEnv) counts(ctx context.Context, namespace, name string) (wanted, ready int32, err error) {
+func (w *testEnv) replicaCounts(ctx context.Context, namespace, name string) (desired, ready int32, err error) {
 	var d appsv1.Deployment
 	err = w.client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, &d)
 	if err == nil {
-		wanted, ready = *d.Spec.Replicas, d.Status.ReadyReplicas
+		desired, ready = *d.Spec.Replicas, d.Status.ReadyReplicas
 	}
-	return wanted, ready, err
+	return desired, ready, err
 }
 
-// reaches waits until a Deployment has a count, and all of it is ready.
-func (w *testEnv) reaches(namespace, name string, count int32, within time.Duration) time.Duration {
+// waitForReplicas waits until both desired and ready replicas equal count.
+func (w *testEnv) waitForReplicas(namespace, name string, count int32, within time.Duration) time.Duration {
 	w.Helper()
-	return w.until(fmt.Sprintf("%s to have %d ready replicas", name, count), within, func(ctx context.Context) error {
-		wanted, ready, err := w.counts(ctx, namespace, name)
-		if err == nil && (wanted != count || ready != count) {
-			err = fmt.Errorf("%d are wanted, %d are ready", wanted, ready)
+	return w.eventually(fmt.Sprintf("%s to have %d ready replicas", name, count), within, func(ctx context.Context) error {
+		desired, ready, err := w.replicaCounts(ctx, namespace, name)
+		if err == nil && (desired != count || ready != count) {
+			err = fmt.Errorf("%d desired, %d ready", desired, ready)
 		}
 		return err
 	})
 }
 
-// keeps is for throughout: a Deployment of the shop has a count.
-func (w *testEnv) keeps(name string, count int32) func(context.Context) error {
+// hasReplicas returns a check of spec.replicas for a Deployment in the shop namespace.
+func (w *testEnv) hasReplicas(name string, count int32) func(context.Context) error {
 	return func(ctx context.Context) error {
-		wanted, _, err := w.counts(ctx, shop, name)
-		if err == nil && wanted != count {
-			err = fmt.Errorf("%s has %d replicas, not %d", name, wanted, count)
+		desired, _, err := w.replicaCounts(ctx, shop, name)
+		if err == nil && desired != count {
+			err = fmt.Errorf("%s has %d replicas, not %d", name, desired, count)
 		}
 		return err
 	}
 }
 
-// says waits until a condition of an AutoScaler has a reason, and gives its message.
-func (w *testEnv) says(namespace, name, condition, reason string) string {
+// waitForCondition waits until an AutoScaler's condition has the given reason, and returns its message.
+func (w *testEnv) waitForCondition(namespace, name, condition, reason string) string {
 	w.Helper()
 	var message string
-	w.until(name+": "+condition+" "+reason, soon, func(ctx context.Context) error {
+	w.eventually(name+": "+condition+" "+reason, timeout, func(ctx context.Context) error {
 		a, err := w.autoscaler(ctx, namespace, name)
 		if err != nil {
 			return err
