@@ -10,7 +10,7 @@ import (
 	"example.com/platform/autoscale-operator/test/env/process"
 )
 
-// testCertificate is a certificate that the controllers issue by themselves.
+// testCertificate is self-signed, so it needs no external issuer.
 const testCertificate = `apiVersion: v1
 kind: Namespace
 metadata: {name: cert-manager}

@@ -28,13 +28,13 @@ func (c cgroup) create() error {
 	return err
 }
 
-// hierarchies are the roots of the mounted hierarchies.
+// hierarchies returns the roots of the mounted cgroup hierarchies.
 func hierarchies() ([]string, error) {
-	// With a single hierarchy its controllers are named in its root.
+	// Only cgroup v2 has cgroup.controllers in its root.
 	if _, err := os.Stat(filepath.Join(cgroupRoot, "cgroup.controllers")); err == nil {
 		return []string{cgroupRoot}, nil
 	}
-	// cgroup.procs is in every cgroup, and in nothing else.
+	// On cgroup v1, each directory with a cgroup.procs file is a hierarchy.
 	paths, err := filepath.Glob(filepath.Join(cgroupRoot, "*", "cgroup.procs"))
 	if err == nil && len(paths) == 0 {
 		err = fmt.Errorf("no cgroups are mounted below %s", cgroupRoot)
@@ -46,8 +46,7 @@ func hierarchies() ([]string, error) {
 	return roots, err
 }
 
-// remove removes the cgroup and all below it, and waits until their processes have
-// been forgotten.
+// remove deletes the cgroup tree, retrying until the kernel has released its processes.
 func (c cgroup) remove(ctx context.Context) error {
 	roots, err := hierarchies()
 	if err != nil {
@@ -67,14 +66,14 @@ func (c cgroup) remove(ctx context.Context) error {
 		}
 		select {
 		case <-ctx.Done():
-			return fmt.Errorf("cgroups that are still in use: %w", last)
+			return fmt.Errorf("cgroups are still in use: %w", last)
 		case <-ticker.C:
 		}
 	}
 }
 
-// removeCgroups removes a cgroup, those below it first. Its files go with it, and
-// cannot be removed one by one.
+// removeCgroups removes a cgroup tree, children first. It removes only directories, because cgroup
+// files cannot be unlinked.
 func removeCgroups(path string) error {
 	entries, err := os.ReadDir(path)
 	if errors.Is(err, fs.ErrNotExist) {

@@ -20,7 +20,7 @@ import (
 const lockDir = "/run/lock/autoscale-operator-nodes"
 
 // prerequisites lists the host programs that a node needs, with their Debian packages.
-var prerequisites = []struct{ program, pack string }{
+var prerequisites = []struct{ program, pkg string }{
 	{"containerd", "containerd"},
 	{"ctr", "containerd"},
 	{"runc", "runc"},
@@ -37,29 +37,29 @@ func checkMachine() error {
 	if runtime.GOOS != "linux" {
 		return fmt.Errorf("a real node needs Linux, and this is %s", runtime.GOOS)
 	}
-	var lacks, packages []string
+	var missing, packages []string
 	for _, need := range prerequisites {
 		if _, err := exec.LookPath(need.program); err != nil {
-			lacks = append(lacks, need.program)
-			if !slices.Contains(packages, need.pack) {
-				packages = append(packages, need.pack)
+			missing = append(missing, need.program)
+			if !slices.Contains(packages, need.pkg) {
+				packages = append(packages, need.pkg)
 			}
 		}
 	}
 	var errs []error
 	if os.Geteuid() != 0 {
-		errs = append(errs, errors.New("a real node needs root, for containers and a network of their own: run it with sudo"))
+		errs = append(errs, errors.New("a real node needs root, to create containers and network namespaces: run it with sudo"))
 	}
-	if len(lacks) > 0 {
+	if len(missing) > 0 {
 		errs = append(errs, fmt.Errorf("a real node needs %s: apt-get install --no-install-recommends %s",
-			strings.Join(lacks, ", "), strings.Join(packages, " ")))
+			strings.Join(missing, ", "), strings.Join(packages, " ")))
 	}
 	return errors.Join(errs...)
 }
 
 // claim locks the first free node number and cleans up its leftovers.
 func claim(ctx context.Context, parent string) (*Node, error) {
-	for number := 1; number <= lastNumber; number++ {
+	for number := 1; number <= maxNodeNumber; number++ {
 		lock, err := filelock.Try(filepath.Join(lockDir, strconv.Itoa(number)), "a node")
 		if errors.Is(err, filelock.ErrHeld) {
 			continue
@@ -73,16 +73,16 @@ func claim(ctx context.Context, parent string) (*Node, error) {
 			network: newNetwork(number),
 			cgroup:  cgroup{name: "autoscale-operator-node-" + strconv.Itoa(number)},
 		}
-		if err := errors.Join(n.wipe(ctx), os.MkdirAll(n.dir, 0o700)); err != nil {
-			return nil, errors.Join(fmt.Errorf("what an earlier node has left: %w", err), lock.Release())
+		if err := errors.Join(n.cleanup(ctx), os.MkdirAll(n.dir, 0o700)); err != nil {
+			return nil, errors.Join(fmt.Errorf("cleaning up after an earlier node: %w", err), lock.Release())
 		}
 		return n, nil
 	}
-	return nil, fmt.Errorf("%d nodes run already", lastNumber)
+	return nil, fmt.Errorf("%d nodes are already running", maxNodeNumber)
 }
 
-// wipe removes all of the node's resources except the lock.
-func (n *Node) wipe(ctx context.Context) error {
+// cleanup removes all of the node's resources except the lock.
+func (n *Node) cleanup(ctx context.Context) error {
 	for _, dir := range []string{n.dir, n.path(clusterName)} {
 		if _, err := process.KillOrphans(dir); err != nil {
 			return err

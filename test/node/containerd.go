@@ -16,9 +16,8 @@ const (
 	cniPlugins       = "/usr/lib/cni"
 )
 
-// containerdConfig keeps what may be large in the node's folder. Without
-// restrict_oom_score_adj no container starts where the machine itself may not lower
-// that score.
+// containerdConfig keeps large data in the node's directory. Without restrict_oom_score_adj,
+// containers fail to start on hosts that may not lower the OOM score.
 const containerdConfig = `version = 2
 root = %q
 state = "/run/containerd"
@@ -95,8 +94,7 @@ func (n *Node) ctr(args ...string) []string {
 	return n.sandbox.command(append([]string{"ctr", "--address=" + containerdSocket, "--namespace=k8s.io"}, args...)...)
 }
 
-// Load imports an image archive, as docker or an OCI tool writes it, so that pods
-// with imagePullPolicy IfNotPresent or Never can run its images.
+// Load imports a Docker or OCI image archive for pods with imagePullPolicy IfNotPresent or Never.
 func (n *Node) Load(ctx context.Context, archive string) error {
 	path, err := filepath.Abs(archive)
 	if err != nil {
@@ -113,7 +111,7 @@ func (n *Node) LoadCommand(archive ...string) []string {
 	return n.ctr(append([]string{"images", "import"}, archive...)...)
 }
 
-// run starts a program inside the node, which ends with it.
+// run starts a process inside the node. The process stops with the node.
 func (n *Node) run(ctx context.Context, spec process.Spec) error {
 	p, err := n.sandbox.start(ctx, spec)
 	if err != nil {

@@ -16,11 +16,11 @@ import (
 //go:embed dns.yaml
 var dnsManifest string
 
-// dnsTimeout bounds the wait for the DNS: it is the node's first pod.
+// dnsTimeout is long because CoreDNS is the node's first pod.
 const dnsTimeout = 2 * time.Minute
 
-// startDNS runs CoreDNS as a pod, and waits until it resolves a name at the address
-// of its Service: then pods run, are reached from here, and kube-proxy has its rules.
+// startDNS runs CoreDNS and waits until it resolves a name through its Service. This also shows that
+// pods run, that the host can reach them, and that kube-proxy has synced.
 func (n *Node) startDNS(ctx context.Context) error {
 	manifest := strings.NewReplacer("${DNS_IMAGE}", corednsImage, "${DNS_ADDRESS}", n.network.dns.String()).Replace(dnsManifest)
 	path := n.path("dns.yaml")
@@ -35,7 +35,7 @@ func (n *Node) startDNS(ctx context.Context) error {
 	ticker := time.NewTicker(100 * time.Millisecond)
 	defer ticker.Stop()
 	for {
-		last := n.resolves(ctx)
+		last := n.checkDNS(ctx)
 		if last == nil {
 			return nil
 		}
@@ -47,8 +47,8 @@ func (n *Node) startDNS(ctx context.Context) error {
 	}
 }
 
-// resolves asks the cluster's DNS for the one Service that is always there.
-func (n *Node) resolves(ctx context.Context) error {
+// checkDNS resolves the kubernetes Service, which always exists.
+func (n *Node) checkDNS(ctx context.Context) error {
 	resolver := net.Resolver{PreferGo: true, Dial: func(ctx context.Context, network, _ string) (net.Conn, error) {
 		return (&net.Dialer{}).DialContext(ctx, network, netip.AddrPortFrom(n.network.dns, 53).String())
 	}}

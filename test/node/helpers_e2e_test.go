@@ -31,30 +31,29 @@ import (
 	"example.com/platform/autoscale-operator/test/env/filelock"
 )
 
-// within bounds what a node does by itself: starting a pod, a rule of kube-proxy.
-const within = 60 * time.Second
+// timeout bounds asynchronous work such as starting a pod or syncing kube-proxy rules.
+const timeout = 60 * time.Second
 
 const probeImage = "localhost/probe:test"
 
-// mark is set in the environment of this process, and so of every program that a
-// node started from here consists of.
-const mark = "NODE_TEST_MARK"
+// markerEnv is inherited by all processes of the nodes that this test starts.
+const markerEnv = "NODE_TEST_MARK"
 
-// traces is what nodes have left on this machine: those that nobody holds any more.
-type traces struct {
-	programs, links, cgroups, folders, mounts []string
+// leftovers lists host resources of nodes that are no longer running.
+type leftovers struct {
+	processes, links, cgroups, dirs, mounts []string
 }
 
-// look takes stock. Nodes of others come and go meanwhile.
-func look(t *testing.T) traces {
+// findLeftovers tolerates nodes that other processes start and stop concurrently.
+func findLeftovers(t *testing.T) leftovers {
 	t.Helper()
 	root, err := binaries.CheckoutRoot()
 	require.NoError(t, err)
 	own := filepath.Join(root, "bin", "test", "node-")
-	found := traces{
-		programs: marked(t),
-		links:    orphans(t, "/sys/class/net/asonode*"),
-		folders:  orphans(t, own+"*"),
+	found := leftovers{
+		processes: markedProcesses(t),
+		links:     orphans(t, "/sys/class/net/asonode*"),
+		dirs:      orphans(t, own+"*"),
 	}
 	roots, err := hierarchies()
 	require.NoError(t, err)
@@ -71,25 +70,25 @@ func look(t *testing.T) traces {
 	return found
 }
 
-// assertNothingMore checks that nothing is left that was not there before. What somebody
-// killed had left may have gone meanwhile: the next start removes it.
-func assertNothingMore(t *testing.T, before traces) {
+// assertNoLeaks checks that there are no new leftovers. Old ones may disappear, because starting a
+// node cleans up after a killed one.
+func assertNoLeaks(t *testing.T, before leftovers) {
 	t.Helper()
-	now := look(t)
-	assert.Subset(t, before.programs, now.programs)
+	now := findLeftovers(t)
+	assert.Subset(t, before.processes, now.processes)
 	assert.Subset(t, before.links, now.links)
 	assert.Subset(t, before.cgroups, now.cgroups)
-	assert.Subset(t, before.folders, now.folders)
+	assert.Subset(t, before.dirs, now.dirs)
 	assert.Subset(t, before.mounts, now.mounts)
 }
 
-// orphans are the files that bear the number of a node that no live process holds.
+// orphans returns the matching paths whose node number is not locked by a live process.
 func orphans(t *testing.T, pattern string) []string {
 	t.Helper()
 	var found []string
 	for _, path := range glob(t, pattern) {
 		number := path[strings.LastIndexFunc(path, func(r rune) bool { return !unicode.IsDigit(r) })+1:]
-		lock, err := filelock.Try(filepath.Join(lockDir, number), "a look")
+		lock, err := filelock.Try(filepath.Join(lockDir, number), "a leak check")
 		if errors.Is(err, filelock.ErrHeld) {
 			continue
 		}
@@ -100,11 +99,10 @@ func orphans(t *testing.T, pattern string) []string {
 	return found
 }
 
-// marked are the programs with this process's mark in their environment, but for
-// this process.
-func marked(t *testing.T) []string {
+// markedProcesses returns the command lines of other processes with the same markerEnv value.
+func markedProcesses(t *testing.T) []string {
 	t.Helper()
-	want := mark + "=" + os.Getenv(mark)
+	want := markerEnv + "=" + os.Getenv(markerEnv)
 	var found []string
 	for _, path := range glob(t, "/proc/[0-9]*") {
 		// Ignore processes that have exited.
@@ -128,7 +126,7 @@ func glob(t *testing.T, pattern string) []string {
 	return paths
 }
 
-// trigger does something when a text is written to it.
+// trigger is a writer that calls do the first time it sees text.
 type trigger struct {
 	text string
 	do   func()
@@ -183,11 +181,11 @@ func startProbe(t *testing.T, client kubernetes.Interface, name string) *corev1.
 			return condition.Type == corev1.PodReady && condition.Status == corev1.ConditionTrue
 		})
 		require.True(c, ready, "%+v", pod.Status.ContainerStatuses)
-	}, within, 100*time.Millisecond)
+	}, timeout, 100*time.Millisecond)
 	return pod
 }
 
-// expose makes a Service for the pods with that label, and waits for its way to them.
+// expose creates a Service for the named probe and waits until it is reachable.
 func expose(t *testing.T, client kubernetes.Interface, name string) *corev1.Service {
 	t.Helper()
 	service, err := client.CoreV1().Services(metav1.NamespaceDefault).Create(t.Context(), &corev1.Service{
@@ -201,12 +199,11 @@ func expose(t *testing.T, client kubernetes.Interface, name string) *corev1.Serv
 	require.EventuallyWithT(t, func(c *assert.CollectT) {
 		_, err := get(t.Context(), "http://"+service.Spec.ClusterIP+"/")
 		require.NoError(c, err)
-	}, within, 100*time.Millisecond)
+	}, timeout, 100*time.Millisecond)
 	return service
 }
 
-// unusedWebhook is for objects that nobody can create, with the CA of the certificate
-// that cert-manager has issued at its start.
+// unusedWebhook matches a nonexistent resource and requests CA injection from testCertificate.
 func unusedWebhook() *admissionregistrationv1.ValidatingWebhookConfiguration {
 	return &admissionregistrationv1.ValidatingWebhookConfiguration{
 		ObjectMeta: metav1.ObjectMeta{
@@ -227,7 +224,7 @@ func unusedWebhook() *admissionregistrationv1.ValidatingWebhookConfiguration {
 	}
 }
 
-// get asks for a page; any answer but 200 is an error.
+// get returns the response body. Any status other than 200 is an error.
 func get(ctx context.Context, page string) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
 	defer cancel()
@@ -242,21 +239,19 @@ func get(ctx context.Context, page string) (string, error) {
 	defer response.Body.Close()
 	body, err := io.ReadAll(response.Body)
 	if err == nil && response.StatusCode != http.StatusOK {
-		err = fmt.Errorf("%s answers %s: %s", page, response.Status, body)
+		err = fmt.Errorf("%s returned %s: %s", page, response.Status, body)
 	}
 	return string(body), err
 }
 
-// answer is what a page says to somebody outside.
-func answer(t *testing.T, page string) string {
+func mustGet(t *testing.T, page string) string {
 	t.Helper()
 	body, err := get(t.Context(), page)
 	require.NoError(t, err)
 	return body
 }
 
-// answerTo is what a page says to a pod.
-func answerTo(t *testing.T, pod *corev1.Pod, page string) string {
+func getFromPod(t *testing.T, pod *corev1.Pod, page string) string {
 	t.Helper()
-	return answer(t, "http://"+pod.Status.PodIP+":8080/fetch?url="+url.QueryEscape(page))
+	return mustGet(t, "http://"+pod.Status.PodIP+":8080/fetch?url="+url.QueryEscape(page))
 }

@@ -12,7 +12,7 @@ import (
 	"example.com/platform/autoscale-operator/test/env/binaries"
 )
 
-// The node's own images, and their archives without the suffix.
+// Archive base names and references of the node's system images.
 const (
 	pauseName    = "pause"
 	corednsName  = "coredns"
@@ -20,9 +20,8 @@ const (
 	corednsImage = "localhost/" + corednsName + ":node"
 )
 
-// WriteImage writes an image archive for this machine, as Load takes it. The program is a
-// static executable, or a main package of the checkout such as ./cmd/manager, which is built
-// with the tag as its version.
+// WriteImage writes an image archive for Load, for the host's architecture. program is a static
+// executable, or a main package such as ./cmd/manager, which is built with the tag as its version.
 func WriteImage(ctx context.Context, archive, reference, program string) error {
 	root, err := binaries.CheckoutRoot()
 	if err != nil {
@@ -44,9 +43,8 @@ func WriteImage(ctx context.Context, archive, reference, program string) error {
 	return run(ctx, []string{"go", "run", "-C", filepath.Join(root, "test", "tools", "image"), ".", "--name=" + reference, "--output=" + archive, program})
 }
 
-// makeImages writes the archives of the node's own images.
 func (n *Node) makeImages(ctx context.Context, root string) error {
-	fmt.Fprintln(n.options.Progress, "  making the node's images (the first time, what makes them is compiled)")
+	fmt.Fprintln(n.options.Progress, "  building the node's images (the first run also compiles the image tool)")
 	if err := goBuild(ctx, root, n.path(pauseName), "./test/node/pause"); err != nil {
 		return err
 	}
@@ -56,8 +54,7 @@ func (n *Node) makeImages(ctx context.Context, root string) error {
 	)
 }
 
-// goBuild builds a static program of the checkout, with the tags of the static programs of
-// test/env/binaries, so that they share compiled packages.
+// goBuild builds a static binary. It uses the same tags as test/env/binaries to share the build cache.
 func goBuild(ctx context.Context, root, to, pkg string, flags ...string) error {
 	return run(ctx, slices.Concat([]string{"go", "build", "-C", root, "-tags=netgo,osusergo", "-o", to}, flags, []string{pkg}))
 }

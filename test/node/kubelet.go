@@ -9,9 +9,8 @@ import (
 	"example.com/platform/autoscale-operator/test/env/process"
 )
 
-// kubeletConfig runs on machines with cgroups of version 1, with swap, and with
-// little room on their disks; none of that is what the tests are about. By syncFrequency
-// pods see a changed Secret within seconds, not within a minute or two.
+// kubeletConfig tolerates cgroup v1, swap and low disk space. The short syncFrequency lets pods see a
+// changed Secret within seconds instead of a minute or two.
 const kubeletConfig = `apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration
 authentication:
@@ -40,7 +39,7 @@ func (n *Node) startKubelet(ctx context.Context) error {
 	if err := os.WriteFile(config, []byte(text), 0o600); err != nil {
 		return err
 	}
-	// No names but the cluster's are resolved: nothing here needs the outside.
+	// An empty resolv.conf is enough, because the tests resolve only cluster names.
 	if err := os.WriteFile(resolv, nil, 0o600); err != nil {
 		return err
 	}

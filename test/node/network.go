@@ -16,21 +16,20 @@ type network struct {
 	link string
 	// host and node are the addresses of the two ends. The API server listens on host.
 	host, node netip.Addr
-	// pods and services are the ranges of addresses of Pods and of Services; this
-	// machine reaches both.
+	// pods and services are the Pod and Service CIDRs. Both are routable from the host.
 	pods, services netip.Prefix
-	// dns is the Service of the cluster's DNS.
+	// dns is the cluster IP of the DNS Service.
 	dns netip.Addr
 }
 
 // nodeInterface is the node's end of the veth pair.
 const nodeInterface = "eth0"
 
-// nodesCIDR is the range that the addresses of all nodes are from.
+// nodesCIDR contains the addresses of all nodes.
 const nodesCIDR = "198.18.0.0/15"
 
-// lastNumber is the highest number of a node: it is a byte of its addresses.
-const lastNumber = 250
+// maxNodeNumber must fit in one octet of an address.
+const maxNodeNumber = 250
 
 func newNetwork(number int) network {
 	n := byte(number) //nolint:gosec // claim refuses numbers above lastNumber
@@ -48,11 +47,11 @@ func newNetwork(number int) network {
 // bypassProxy exempts the nodes' addresses from HTTP proxies, for this process and its children.
 func bypassProxy() error {
 	for _, name := range []string{"NO_PROXY", "no_proxy"} {
-		spared := os.Getenv(name)
-		if strings.Contains(spared, nodesCIDR) {
+		current := os.Getenv(name)
+		if strings.Contains(current, nodesCIDR) {
 			continue
 		}
-		if err := os.Setenv(name, strings.TrimPrefix(spared+","+nodesCIDR, ",")); err != nil {
+		if err := os.Setenv(name, strings.TrimPrefix(current+","+nodesCIDR, ",")); err != nil {
 			return err
 		}
 	}
@@ -95,7 +94,7 @@ func run(ctx context.Context, command []string) error {
 	return err
 }
 
-// output returns stdout, and includes stderr in its error.
+// output returns combined stdout and stderr, and also includes them in its error.
 func output(ctx context.Context, command []string) (string, error) {
 	out, err := exec.CommandContext(ctx, command[0], command[1:]...).CombinedOutput()
 	text := strings.TrimSpace(string(out))

@@ -34,11 +34,11 @@ type Options struct {
 	CertManager bool
 	// AuditLog makes the API server record all requests; see Cluster.AuditLogPath.
 	AuditLog bool
-	// Progress receives what is being built and started; nil discards it.
+	// Progress receives build and startup messages. If nil, they are discarded.
 	Progress io.Writer
 }
 
-// Tools are the programs that the options call for, but for the control plane's.
+// Tools returns the binaries that the node needs, excluding the control plane's.
 func (o Options) Tools() []binaries.Tool {
 	tools := []binaries.Tool{binaries.Kubelet, binaries.KubeProxy, binaries.Kubectl, binaries.CoreDNS}
 	if o.CertManager {
@@ -60,8 +60,8 @@ type Node struct {
 	processes []*process.Process
 }
 
-// Start brings up a control plane and a node, and returns when the node is Ready
-// and names of Services are resolved. On any error nothing is left.
+// Start starts a control plane and a node, and waits until the node is Ready and cluster DNS works. It
+// cleans up on error.
 func Start(ctx context.Context, options Options) (*Node, error) {
 	if options.Progress == nil {
 		options.Progress = io.Discard
@@ -107,11 +107,11 @@ func (n *Node) start(ctx context.Context, root string) error {
 		steps = append(steps, step{"cert-manager", n.startCertManager})
 	}
 	for _, s := range steps {
-		begun := time.Now()
+		start := time.Now()
 		if err := s.do(ctx); err != nil {
-			return fmt.Errorf("a real node: %s: %w", s.name, err)
+			return fmt.Errorf("starting the node: %s: %w", s.name, err)
 		}
-		fmt.Fprintf(n.options.Progress, "  %s is ready (%s)\n", s.name, time.Since(begun).Round(10*time.Millisecond))
+		fmt.Fprintf(n.options.Progress, "  %s is ready (%s)\n", s.name, time.Since(start).Round(10*time.Millisecond))
 	}
 	return nil
 }
@@ -127,7 +127,7 @@ func (n *Node) startSandbox(ctx context.Context) error {
 	return n.network.connect(ctx, n.sandbox)
 }
 
-// clusterName is the folder of the control plane in the node's.
+// clusterName is the control plane's subdirectory in the node's directory.
 const clusterName = "cluster"
 
 func (o Options) cluster(where network) cluster.Options {
@@ -148,30 +148,27 @@ func (n *Node) startCluster(ctx context.Context) error {
 
 func (n *Node) path(name string) string { return filepath.Join(n.dir, name) }
 
-// Cluster is the control plane; StopAPIServer and StartAPIServer are there.
+// Cluster returns the control plane.
 func (n *Node) Cluster() *cluster.Cluster { return n.cluster }
 
 // Kubeconfig is the path of the administrator's kubeconfig.
 func (n *Node) Kubeconfig() string { return n.cluster.Kubeconfig() }
 
-// RESTConfig is the client configuration of an administrator. The caller may
-// change the copy that it gets.
+// RESTConfig returns a copy of the administrator's client configuration.
 func (n *Node) RESTConfig() *rest.Config { return n.cluster.Config() }
 
-// Dir is the folder of everything of the node; each component's log is there as
-// <name>.log, the control plane's in its folder cluster.
+// Dir returns the node's directory. It contains <name>.log for each component, with the control
+// plane's logs in the cluster subdirectory.
 func (n *Node) Dir() string { return n.dir }
 
 // Address returns the host's address as seen from the node and its pods.
 func (n *Node) Address() netip.Addr { return n.network.host }
 
-// Command is how to run a command as one of the node's own, in its network and among
-// its mounts and processes. It is for drills: one that cuts a pod off is
-// "iptables --insert FORWARD --source ADDRESS --jump DROP".
+// Command returns a command line that runs args in the node's network, mount and PID namespaces. For
+// example, "iptables --insert FORWARD --source ADDRESS --jump DROP" partitions a pod.
 func (n *Node) Command(args ...string) []string { return n.sandbox.command(args...) }
 
-// Stop ends node and control plane and removes everything of them. It may be
-// called again.
+// Stop stops the node and the control plane and removes their resources. It is idempotent.
 func (n *Node) Stop() error {
 	lock := n.lock
 	if lock == nil {
@@ -179,7 +176,7 @@ func (n *Node) Stop() error {
 	}
 	n.lock = nil
 	var err error
-	// The sandbox first: the kernel ends whatever is in it, at once.
+	// Stop the sandbox first, so that the kernel kills all its processes at once.
 	if n.sandbox != nil {
 		err = n.sandbox.stop()
 	}
@@ -189,6 +186,6 @@ func (n *Node) Stop() error {
 	if n.cluster != nil {
 		err = errors.Join(err, n.cluster.Stop())
 	}
-	// What cannot be removed now is tried again by the next start.
-	return errors.Join(err, n.wipe(context.Background()), lock.Remove())
+	// The next start retries any cleanup that fails here.
+	return errors.Join(err, n.cleanup(context.Background()), lock.Remove())
 }

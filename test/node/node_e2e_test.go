@@ -27,23 +27,22 @@ import (
 	"k8s.io/client-go/kubernetes"
 )
 
-// keepNode, when set in the environment, makes the test binary a process that starts
-// a node and holds it until it is killed.
-const keepNode = "NODE_TEST_KEEP"
+// keepNodeEnv makes the test binary call runNodeUntilKilled instead of running tests.
+const keepNodeEnv = "NODE_TEST_KEEP"
 
 func TestMain(m *testing.M) {
-	if os.Getenv(keepNode) != "" {
-		os.Exit(keep())
+	if os.Getenv(keepNodeEnv) != "" {
+		os.Exit(runNodeUntilKilled())
 	}
-	if err := os.Setenv(mark, rand.Text()); err != nil {
+	if err := os.Setenv(markerEnv, rand.Text()); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
 	os.Exit(m.Run())
 }
 
-// keep starts a node, says where it is, and waits.
-func keep() int {
+// runNodeUntilKilled prints the node's directory once the node is ready.
+func runNodeUntilKilled() int {
 	n, err := Start(context.Background(), Options{Progress: os.Stderr})
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
@@ -55,35 +54,35 @@ func keep() int {
 }
 
 func TestPodsFindEachOther(t *testing.T) {
-	before := look(t)
-	begun := time.Now()
+	before := findLeftovers(t)
+	start := time.Now()
 	n, err := Start(t.Context(), Options{CertManager: true, Progress: os.Stderr})
 	require.NoError(t, err)
-	t.Logf("a node with cert-manager was there after %s", time.Since(begun).Round(time.Millisecond))
+	t.Logf("a node with cert-manager was ready after %s", time.Since(start).Round(time.Millisecond))
 	t.Cleanup(func() { assert.NoError(t, n.Stop()) })
 	client, err := kubernetes.NewForConfig(n.RESTConfig())
 	require.NoError(t, err)
 	loadProbe(t, n)
-	begun = time.Now()
+	start = time.Now()
 	pods := map[string]*corev1.Pod{"ask": startProbe(t, client, "ask"), "tell": startProbe(t, client, "tell")}
-	t.Logf("two pods, one after the other, were Ready after %s", time.Since(begun).Round(time.Millisecond))
+	t.Logf("two pods, one after the other, were Ready after %s", time.Since(start).Round(time.Millisecond))
 	service := expose(t, client, "tell")
 
 	t.Run("from outside, by the addresses of pods and Services", func(t *testing.T) {
 		for name, pod := range pods {
-			assert.Equal(t, name, answer(t, "http://"+pod.Status.PodIP+":8080/"))
+			assert.Equal(t, name, mustGet(t, "http://"+pod.Status.PodIP+":8080/"))
 		}
-		assert.Equal(t, "tell", answer(t, "http://"+service.Spec.ClusterIP+"/"))
+		assert.Equal(t, "tell", mustGet(t, "http://"+service.Spec.ClusterIP+"/"))
 	})
 
 	t.Run("from a pod, by the name of a Service", func(t *testing.T) {
 		for _, host := range []string{"tell", "tell.default", "tell.default.svc.cluster.local"} {
-			assert.Equal(t, "tell", answerTo(t, pods["ask"], "http://"+host+"/"), host)
+			assert.Equal(t, "tell", getFromPod(t, pods["ask"], "http://"+host+"/"), host)
 		}
 	})
 
 	t.Run("from a pod that the Service leads back to", func(t *testing.T) {
-		assert.Equal(t, "tell", answerTo(t, pods["tell"], "http://tell.default/"))
+		assert.Equal(t, "tell", getFromPod(t, pods["tell"], "http://tell.default/"))
 	})
 
 	t.Run("until one of them is cut off", func(t *testing.T) {
@@ -93,23 +92,23 @@ func TestPodsFindEachOther(t *testing.T) {
 		require.ErrorContains(t, err, "502")
 
 		require.NoError(t, run(t.Context(), n.Command(append([]string{"iptables", "--delete"}, rule...)...)))
-		assert.Equal(t, "tell", answerTo(t, pods["ask"], "http://tell.default/"))
+		assert.Equal(t, "tell", getFromPod(t, pods["ask"], "http://tell.default/"))
 	})
 
 	t.Run("and a program on this machine finds them, as they find it", func(t *testing.T) {
 		listener, err := net.Listen("tcp", netip.AddrPortFrom(n.Address(), 0).String())
 		require.NoError(t, err)
 		server := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			_, _ = io.WriteString(w, r.RemoteAddr) //nolint:gosec // an address, and read by this test
+			_, _ = io.WriteString(w, r.RemoteAddr) //nolint:gosec // only this test reads the response
 		}))
 		require.NoError(t, server.Listener.Close())
 		server.Listener = listener
 		server.Start()
 		defer server.Close()
 
-		from := answerTo(t, pods["ask"], server.URL)
+		from := getFromPod(t, pods["ask"], server.URL)
 
-		assert.Equal(t, pods["ask"].Status.PodIP, netip.MustParseAddrPort(from).Addr().String(), "no address is hidden")
+		assert.Equal(t, pods["ask"].Status.PodIP, netip.MustParseAddrPort(from).Addr().String(), "the source address must not be masqueraded")
 	})
 
 	t.Run("and the API server finds them, and the kubelet", func(t *testing.T) {
@@ -126,14 +125,14 @@ func TestPodsFindEachOther(t *testing.T) {
 		require.NoError(t, n.Cluster().StopAPIServer())
 		_, err := client.CoreV1().Pods("default").Get(t.Context(), "ask", metav1.GetOptions{})
 		require.Error(t, err)
-		assert.Equal(t, "tell", answerTo(t, pods["ask"], "http://tell.default/"))
+		assert.Equal(t, "tell", getFromPod(t, pods["ask"], "http://tell.default/"))
 
 		require.NoError(t, n.Cluster().StartAPIServer(t.Context()))
 
 		pod, err := client.CoreV1().Pods("default").Get(t.Context(), "ask", metav1.GetOptions{})
 		require.NoError(t, err)
 		assert.Equal(t, pods["ask"].UID, pod.UID)
-		assert.NoError(t, n.Cluster().Err(), "an outage on demand is no failure of the cluster")
+		assert.NoError(t, n.Cluster().Err(), "a deliberate outage must not count as a failure")
 	})
 
 	t.Run("and cert-manager's injector puts the CA into a webhook", func(t *testing.T) {
@@ -148,37 +147,37 @@ func TestPodsFindEachOther(t *testing.T) {
 			webhook, err := webhooks.Get(t.Context(), "unused", metav1.GetOptions{})
 			require.NoError(c, err)
 			require.Equal(c, string(secret.Data["ca.crt"]), string(webhook.Webhooks[0].ClientConfig.CABundle))
-		}, within, 100*time.Millisecond)
+		}, timeout, 100*time.Millisecond)
 	})
 
-	begun = time.Now()
+	start = time.Now()
 	require.NoError(t, n.Stop())
-	t.Logf("all was gone after %s", time.Since(begun).Round(time.Millisecond))
-	assertNothingMore(t, before)
-	assert.NoError(t, n.Stop(), "it may be stopped again")
+	t.Logf("the node stopped after %s", time.Since(start).Round(time.Millisecond))
+	assertNoLeaks(t, before)
+	assert.NoError(t, n.Stop(), "Stop must be idempotent")
 }
 
 func TestAStartThatFailsLeavesNothing(t *testing.T) {
 	for _, step := range []string{"namespaces", "containerd", "kubelet"} {
 		t.Run("after "+step, func(t *testing.T) {
-			before := look(t)
-			enough := errors.New("this is enough")
+			before := findLeftovers(t)
+			cause := errors.New("canceled by the test")
 			ctx, cancel := context.WithCancelCause(t.Context())
-			progress := &trigger{text: step + " is ready", do: func() { cancel(enough) }}
+			progress := &trigger{text: step + " is ready", do: func() { cancel(cause) }}
 
 			_, err := Start(ctx, Options{Progress: progress})
 
 			require.Error(t, err)
 			assert.True(t, progress.done)
-			assertNothingMore(t, before)
+			assertNoLeaks(t, before)
 		})
 	}
 }
 
 func TestWhatAKilledStarterLeavesIsRemovedByTheNextStart(t *testing.T) {
-	before := look(t)
+	before := findLeftovers(t)
 	starter := exec.Command(os.Args[0])
-	starter.Env = append(os.Environ(), keepNode+"=1")
+	starter.Env = append(os.Environ(), keepNodeEnv+"=1")
 	starter.Stderr = os.Stderr
 	_, err := starter.StdinPipe()
 	require.NoError(t, err)
@@ -187,23 +186,23 @@ func TestWhatAKilledStarterLeavesIsRemovedByTheNextStart(t *testing.T) {
 	require.NoError(t, starter.Start())
 	dir, err := bufio.NewReader(out).ReadString('\n')
 	require.NoError(t, err)
-	require.Greater(t, len(look(t).programs), len(before.programs)+5, "its programs are found")
+	require.Greater(t, len(findLeftovers(t).processes), len(before.processes)+5, "the node's processes must be detected")
 
 	require.NoError(t, starter.Process.Kill())
 	_ = starter.Wait()
 
-	// The kernel ends the programs, and takes the network with them.
+	// The kernel kills the processes and removes their network namespace.
 	require.EventuallyWithT(t, func(c *assert.CollectT) {
-		now := look(t)
-		assert.Equal(c, before.programs, now.programs)
+		now := findLeftovers(t)
+		assert.Equal(c, before.processes, now.processes)
 		assert.Equal(c, before.links, now.links)
 		assert.Equal(c, before.mounts, now.mounts)
-	}, within, 100*time.Millisecond)
-	assert.DirExists(t, strings.TrimSpace(dir), "the folder is what remains")
+	}, timeout, 100*time.Millisecond)
+	assert.DirExists(t, strings.TrimSpace(dir), "the directory must remain after a kill")
 
 	n, err := claim(t.Context(), filepath.Dir(strings.TrimSpace(dir)))
 	require.NoError(t, err)
 	require.NoError(t, n.Stop())
 
-	assertNothingMore(t, before)
+	assertNoLeaks(t, before)
 }

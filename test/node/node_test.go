@@ -11,11 +11,11 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// Two nodes may run at once, and each side must know which one an address is of.
+// Nodes may run concurrently, so their addresses must not overlap.
 func TestTheAddressesOfNodesAreTheirOwn(t *testing.T) {
 	reserved := netip.MustParsePrefix(nodesCIDR)
 	seen := map[netip.Addr]int{}
-	for number := 1; number <= lastNumber; number++ {
+	for number := 1; number <= maxNodeNumber; number++ {
 		n := newNetwork(number)
 
 		for _, address := range []netip.Addr{n.host, n.node, n.pods.Addr(), n.services.Addr(), n.dns} {
@@ -25,7 +25,7 @@ func TestTheAddressesOfNodesAreTheirOwn(t *testing.T) {
 		}
 		require.False(t, n.pods.Overlaps(n.services), "node %d", number)
 		require.True(t, n.services.Contains(n.dns), "node %d", number)
-		require.LessOrEqual(t, len(n.link), 15, "the kernel takes no longer name")
+		require.LessOrEqual(t, len(n.link), 15, "interface name exceeds the kernel's limit")
 	}
 }
 
@@ -34,14 +34,13 @@ func TestAProxyIsNotAskedForTheNode(t *testing.T) {
 	t.Setenv("no_proxy", "")
 
 	require.NoError(t, bypassProxy())
-	require.NoError(t, bypassProxy(), "once is enough")
+	require.NoError(t, bypassProxy(), "bypassProxy must be idempotent")
 
 	assert.Equal(t, "example.com,198.18.0.0/15", os.Getenv("NO_PROXY"))
 	assert.Equal(t, "198.18.0.0/15", os.Getenv("no_proxy"))
 }
 
-// The kernel shows a cgroup as a folder whose files vanish with it; an empty folder
-// stands for one here.
+// Empty directories stand in for cgroups, whose files do not block rmdir.
 func TestCgroupsAreRemovedFromTheInside(t *testing.T) {
 	root := t.TempDir()
 	require.NoError(t, os.MkdirAll(filepath.Join(root, "node", "kubepods", "burstable", "pod1"), 0o700))
@@ -49,7 +48,7 @@ func TestCgroupsAreRemovedFromTheInside(t *testing.T) {
 	require.NoError(t, os.Mkdir(filepath.Join(root, "other"), 0o700))
 
 	require.NoError(t, removeCgroups(filepath.Join(root, "node")))
-	require.NoError(t, removeCgroups(filepath.Join(root, "node")), "one that is not there is no error")
+	require.NoError(t, removeCgroups(filepath.Join(root, "node")), "a missing cgroup is not an error")
 
 	assert.NoDirExists(t, filepath.Join(root, "node"))
 	assert.DirExists(t, filepath.Join(root, "other"))

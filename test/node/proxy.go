@@ -11,8 +11,7 @@ import (
 	"example.com/platform/autoscale-operator/test/env/process"
 )
 
-// proxyConfig leaves the kernel's connection tracking as it is: its limits are the
-// machine's.
+// proxyConfig leaves the conntrack settings unchanged, because the limits are host-wide.
 const proxyConfig = `apiVersion: kubeproxy.config.k8s.io/v1alpha1
 kind: KubeProxyConfiguration
 clientConnection: {kubeconfig: %q}

@@ -13,24 +13,23 @@ import (
 )
 
 //go:embed sandbox.sh
-var setUp string
+var setupScript string
 
-// sandbox is the set of namespaces that the node lives in: network, mounts and
-// processes. Its first process ends with this one, or by Stop; with it the kernel
-// ends all others, containers included, and takes mounts and network away.
+// sandbox holds the node's network, mount and PID namespaces. Its PID 1 exits with this process or on
+// stop. The kernel then kills all other processes, including containers, and removes the mounts and
+// the network.
 type sandbox struct {
-	dir   string
-	first *process.Process
+	dir  string
+	pid1 *process.Process
 }
 
-// newSandbox makes a sandbox whose /var/log is a folder of dir. Whatever else the
-// programs in it write outside of dir stays in memory.
+// newSandbox mounts a subdirectory of dir at /var/log. Writes to /run and /var/lib stay in memory.
 func newSandbox(ctx context.Context, dir, pause string) (*sandbox, error) {
 	ready := filepath.Join(dir, "sandbox.ready")
-	first, err := process.Start(ctx, process.Spec{
+	pid1, err := process.Start(ctx, process.Spec{
 		Name: "sandbox", Dir: dir,
 		Path:     "/bin/sh",
-		Args:     []string{"-euc", setUp, "sandbox.sh", dir, pause, ready},
+		Args:     []string{"-euc", setupScript, "sandbox.sh", dir, pause, ready},
 		Isolated: true,
 		Ready: func(context.Context) error {
 			_, err := os.Stat(ready)
@@ -40,15 +39,15 @@ func newSandbox(ctx context.Context, dir, pause string) (*sandbox, error) {
 		StopTimeout: time.Second,
 	})
 	if err != nil {
-		return nil, fmt.Errorf("the node's namespaces: %w", err)
+		return nil, fmt.Errorf("creating the node's namespaces: %w", err)
 	}
-	return &sandbox{dir: dir, first: first}, nil
+	return &sandbox{dir: dir, pid1: pid1}, nil
 }
 
-func (s *sandbox) pid() int { return s.first.PID() }
+func (s *sandbox) pid() int { return s.pid1.PID() }
 
-// command is how to run a command inside. It ends when the command that runs it
-// does: nsenter remains outside and passes no signals on.
+// command wraps args to run in the sandbox. It sets a parent-death signal because nsenter stays
+// outside and does not forward signals.
 func (s *sandbox) command(args ...string) []string {
 	return append([]string{
 		"nsenter", "--target=" + strconv.Itoa(s.pid()), "--mount", "--net", "--pid", "--",
@@ -56,12 +55,11 @@ func (s *sandbox) command(args ...string) []string {
 	}, args...)
 }
 
-// start starts a program inside.
 func (s *sandbox) start(ctx context.Context, spec process.Spec) (*process.Process, error) {
 	command := s.command(append([]string{spec.Path}, spec.Args...)...)
 	spec.Path, spec.Args, spec.Dir = command[0], command[1:], s.dir
 	return process.Start(ctx, spec)
 }
 
-// stop ends everything in the sandbox, and returns when it is gone.
-func (s *sandbox) stop() error { return s.first.Stop() }
+// stop kills all processes in the sandbox and waits for them to exit.
+func (s *sandbox) stop() error { return s.pid1.Stop() }

@@ -1,20 +1,19 @@
-# Prepares the mounts of a node, as its first process, and becomes pause. Nothing
-# of this is seen outside, and all of it goes with the node.
+# Runs as the node's PID 1: sets up the mounts, then execs pause. The mounts are invisible to the host
+# and disappear with the node.
 dir=$1 pause=$2 ready=$3
 
 mount --make-rprivate /
 mount -t proc proc /proc
 
-# containerd, its shims and the CNI plugins have fixed places below /run, and kubelet
-# and CNI below /var/lib: what they write there stays in memory. Logs of pods go to
-# the node's folder.
+# containerd, its shims, the kubelet and the CNI plugins write to fixed paths under /run and /var/lib.
+# Keep those writes in memory, and send pod logs to the node's directory.
 mount -t tmpfs -o mode=0755 node /run
 mkdir /run/upper /run/work
 mount -t overlay -o lowerdir=/var/lib,upperdir=/run/upper,workdir=/run/work node /var/lib
 mkdir "$dir/log"
 mount --bind "$dir/log" /var/log
 
-# The kubelet sets these for the whole machine, unless it finds what it wants.
+# Fake these sysctls. Otherwise, the kubelet would change them for the whole host.
 mkdir /run/sysctl
 while read -r name value; do
 	if [ -e "/proc/sys/$name" ]; then

@@ -24,7 +24,7 @@ func main() { os.Exit(execute()) }
 func execute() int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	defer stop()
-	// A second signal ends at once; the next start removes what is left.
+	// A second signal exits immediately. The next start cleans up.
 	context.AfterFunc(ctx, stop)
 	if err := run(ctx, os.Args[1:]); err != nil {
 		if ctx.Err() != nil {
@@ -66,13 +66,13 @@ func run(ctx context.Context, args []string) (err error) {
 	}
 	fmt.Print(u)
 	<-ctx.Done()
-	fmt.Fprintln(os.Stderr, "Stopping everything; a second Ctrl-C ends at once.")
+	fmt.Fprintln(os.Stderr, "Stopping. Press Ctrl-C again to exit immediately.")
 	return nil
 }
 
-// loadOperator makes the image of this checkout's operator and loads it into the node.
+// loadOperator builds the operator image from this checkout and loads it into the node.
 func loadOperator(ctx context.Context, n *node.Node, tag string) error {
-	fmt.Fprintln(os.Stderr, "  making the operator's image")
+	fmt.Fprintln(os.Stderr, "  building the operator's image")
 	archive := filepath.Join(n.Dir(), "operator.tar")
 	if err := node.WriteImage(ctx, archive, repository+":"+tag, "./cmd/manager"); err != nil {
 		return err
@@ -80,7 +80,7 @@ func loadOperator(ctx context.Context, n *node.Node, tag string) error {
 	return errors.Join(n.Load(ctx, archive), os.Remove(archive))
 }
 
-// linkTools fills a folder for PATH with the programs that the docs use.
+// linkTools symlinks kubectl and helm into a directory for PATH.
 func linkTools(dir string, set binaries.Set) error {
 	if err := os.Mkdir(dir, 0o700); err != nil {
 		return err
@@ -107,22 +107,22 @@ func (u usage) String() string {
 		values += "certificates:\n  mode: generated\n"
 	}
 	return fmt.Sprintf(`
-The node is up. Ctrl-C ends it, and removes everything of it. In another terminal:
+The node is up. Ctrl-C stops and removes it. In another terminal:
 
     export KUBECONFIG=%s
     export PATH=%s:$PATH    # kubectl and helm
 
-It has the operator's image, %s:%s. To install it, have this in your values.yaml, where an upgrade finds it, too:
+It has the operator's image, %s:%s. To install it, add this to your values.yaml so that upgrades keep it:
 
 %s
 and then:
 
     helm upgrade --install autoscale-operator charts/autoscale-operator --namespace autoscale-operator-system --create-namespace --values values.yaml --wait
 
-To load an image of yours, from an archive as docker save writes it, put its whole path (not below /run or /var/lib) behind
+To load your own image, append the absolute path of a docker save archive (not under /run or /var/lib) to:
 
     %s
 
-%sLogs are in %s, those of the control plane in its folder cluster.
+%sLogs are in %s, with the control plane's in the cluster subdirectory.
 `, u.kubeconfig, u.tools, repository, u.tag, values, load, acceptance, u.logs)
 }

@@ -17,12 +17,12 @@ func TestWhatIsToBeTypedFitsTheNode(t *testing.T) {
 		assert.Contains(t, u.String(), want)
 	}
 	assert.NotContains(t, u.String(), "certificates:")
-	assert.NotContains(t, u.String(), "--set", "which an upgrade with the same values would leave out")
+	assert.NotContains(t, u.String(), "--set", "an upgrade with the same values file would drop --set values")
 
 	u.certManager = false
 
 	assert.Contains(t, u.String(), "\ncertificates:\n  mode: generated\n")
-	assert.NotContains(t, u.String(), "make e2e", "which needs cert-manager")
+	assert.NotContains(t, u.String(), "make e2e", "make e2e needs cert-manager")
 }
 
 func TestNothingIsStartedForFlagsThatAreWrong(t *testing.T) {

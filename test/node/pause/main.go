@@ -19,7 +19,7 @@ func main() {
 	}
 }
 
-// reap collects all children that have ended. One signal may stand for many.
+// reap collects all exited children, because SIGCHLD signals can be coalesced.
 func reap() {
 	for {
 		pid, err := syscall.Wait4(-1, nil, syscall.WNOHANG, nil)

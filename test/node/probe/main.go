@@ -1,5 +1,5 @@
-// Command probe is a pod for tests of the node: it answers with its name, and fetches
-// what it is asked to, so that one sees the network from inside a pod.
+// Command probe serves its hostname and fetches URLs on request, so that tests can check the network
+// from inside a pod.
 package main
 
 import (
@@ -22,7 +22,7 @@ func main() {
 	fail(server.ListenAndServe())
 }
 
-// fetch answers with what the given URL answers.
+// fetch proxies a GET request to the url parameter.
 func fetch(w http.ResponseWriter, r *http.Request) {
 	client := &http.Client{Timeout: 2 * time.Second, Transport: &http.Transport{DisableKeepAlives: true}}
 	request, err := http.NewRequestWithContext(r.Context(), http.MethodGet, r.FormValue("url"), nil)
