@@ -29,42 +29,38 @@ import (
 )
 
 const (
-	// admissionRounds is how often a creation is measured in each namespace, and
-	// admissionWarmUp how often it is made before.
+	// admissionRounds creates are measured per namespace, after admissionWarmUp unmeasured ones.
 	admissionRounds = 1500
 	admissionWarmUp = 100
-	// admissionBound is how much webhooks and claim may add to a creation, at the
-	// median, in medians of a creation without them.
+	// admissionBound limits the median latency that the webhooks and the claim add to a create, as a
+	// multiple of the median without them.
 	admissionBound = 2.5
-	// admissionFlat is how much more they may add among the most AutoScalers than
-	// among the fewest.
-	admissionFlat = 1.2
-	// measuredTargets is the number of Deployments in each namespace that creations are
-	// measured for. The others' are missing, which only matters to their evaluation.
+	// admissionGrowthBound limits the ratio of the overhead at the largest size to the smallest.
+	admissionGrowthBound = 1.2
+	// measuredTargets is the number of Deployments per namespace that measured creates target. The other
+	// AutoScalers have no Deployment, which only affects their evaluation.
 	measuredTargets = 8
-	// bare labels the namespaces that the webhooks are not asked about.
+	// bare labels the namespaces that are exempt from the webhooks.
 	bare = "admission-bare"
 )
 
 // admissionSizes are the numbers of AutoScalers in a namespace.
 var admissionSizes = []int{100, 1_000, 10_000}
 
-// admissionBench has two namespaces of each size, filled alike, with and without the
-// webhooks.
+// admissionBench has two identical namespaces per size, one with webhooks and one without.
 type admissionBench struct {
 	*testing.T
 	client client.Client
-	// pid is the operator's.
+	// pid is the operator's process ID.
 	pid   int
 	table *tabwriter.Writer
 }
 
-// TestAdmissionCost measures what admission adds to the creation of an AutoScaler:
-// two webhooks and the claim. The operator serves its webhooks as a replica that does
-// not lead, so that no evaluation runs beside.
+// TestAdmissionCost measures the latency that two webhooks and the claim add to creating an
+// AutoScaler. The operator runs as a non-leader so that evaluations do not interfere.
 //
-// The smallest namespaces are measured alone first, and then with the others in turn:
-// what the machine does meanwhile, all of them suffer.
+// The smallest namespaces are measured alone first. Then all sizes are interleaved so that machine
+// noise affects them equally.
 func TestAdmissionCost(t *testing.T) {
 	var report strings.Builder
 	b := startAdmissionBench(t, &report)
@@ -79,38 +75,38 @@ func TestAdmissionCost(t *testing.T) {
 		b.fill("guarded", size)
 		total += size
 	}
-	// The bare ones would be in its caches too.
+	// Measure before filling the other bare namespaces, which the operator also caches.
 	perThousand := (b.memory() - empty) * 1000 / float64(total+fewest)
 	for _, size := range admissionSizes[1:] {
 		b.fill("bare", size)
 	}
-	among := b.measure(admissionSizes...)
+	costs := b.measure(admissionSizes...)
 	require.NoError(t, b.table.Flush())
-	t.Logf("admission, %d rounds:\n%s\nmemory of a replica that does not lead: %.1f MiB without AutoScalers, and %.1f MiB more per 1,000 of them and their bindings",
+	t.Logf("admission, %d rounds:\n%s\nmemory of a non-leader replica: %.1f MiB without AutoScalers, and %.1f MiB more per 1,000 of them and their bindings",
 		admissionRounds, report.String(), empty, perThousand)
 
-	assert.LessOrEqual(t, alone.ratio, admissionBound, "what admission adds in a small cluster")
-	for size, cost := range among {
-		assert.LessOrEqual(t, cost.ratio, admissionBound, "what admission adds at %d AutoScalers", size)
+	assert.LessOrEqual(t, alone.ratio, admissionBound, "admission overhead in a small cluster")
+	for size, cost := range costs {
+		assert.LessOrEqual(t, cost.ratio, admissionBound, "admission overhead at %d AutoScalers", size)
 	}
-	assert.LessOrEqual(t, float64(among[most].p50), admissionFlat*float64(among[fewest].p50), "the added median grows with the namespace")
-	assert.LessOrEqual(t, float64(among[most].p99), admissionFlat*float64(among[fewest].p99), "the added 99th percentile grows with the namespace")
-	// Both are measured in medians of their own time, for the machine may be busier now.
-	assert.LessOrEqual(t, among[most].ratio, admissionFlat*alone.ratio, "the added median grows with the cluster")
+	assert.LessOrEqual(t, float64(costs[most].p50), admissionGrowthBound*float64(costs[fewest].p50), "the added median grows with the namespace")
+	assert.LessOrEqual(t, float64(costs[most].p99), admissionGrowthBound*float64(costs[fewest].p99), "the added 99th percentile grows with the namespace")
+	// Compare ratios, because the machine's load may have changed between the measurements.
+	assert.LessOrEqual(t, costs[most].ratio, admissionGrowthBound*alone.ratio, "the added median grows with the cluster")
 }
 
 func startAdmissionBench(t *testing.T, report *strings.Builder) *admissionBench {
 	t.Helper()
 	cp := env.New(t, env.Own(), env.Webhooks(), env.Guard())
-	b := &admissionBench{T: t, client: guardClient(t, cp.Config), table: tabwriter.NewWriter(report, 0, 0, 2, ' ', 0)}
-	now, hours, somebody := metav1.NowMicro(), int32(10*3600), "somebody-else"
+	b := &admissionBench{T: t, client: newClient(t, cp.Config), table: tabwriter.NewWriter(report, 0, 0, 2, ' ', 0)}
+	now, hours, holder := metav1.NowMicro(), int32(10*3600), "somebody-else"
 	b.create(&coordinationv1.Lease{
 		ObjectMeta: metav1.ObjectMeta{Namespace: install.Namespace, Name: controller.FieldManager},
-		Spec:       coordinationv1.LeaseSpec{HolderIdentity: &somebody, LeaseDurationSeconds: &hours, AcquireTime: &now, RenewTime: &now},
+		Spec:       coordinationv1.LeaseSpec{HolderIdentity: &holder, LeaseDurationSeconds: &hours, AcquireTime: &now, RenewTime: &now},
 	})
 	metrics := fixture.NewMetricServer(t)
 	b.pid = cp.StartOperator(t, env.OperatorOptions{Config: "endpoints: [{name: main, url: '" + metrics.URL() + "'}]"}).PID()
-	b.exempt()
+	b.exemptBareNamespaces()
 	for _, size := range admissionSizes {
 		b.create(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: benchNamespace("guarded", size)}})
 		b.create(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: benchNamespace("bare", size), Labels: map[string]string{bare: "true"}}})
@@ -131,21 +127,20 @@ func startAdmissionBench(t *testing.T, report *strings.Builder) *admissionBench 
 	return b
 }
 
-// exempt makes the webhooks leave namespaces with the label bare alone.
-func (b *admissionBench) exempt() {
+func (b *admissionBench) exemptBareNamespaces() {
 	b.Helper()
-	elsewhere := &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{{Key: bare, Operator: metav1.LabelSelectorOpDoesNotExist}}}
+	selector := &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{{Key: bare, Operator: metav1.LabelSelectorOpDoesNotExist}}}
 	key := client.ObjectKey{Name: "autoscale-operator"}
 	var validating admissionv1.ValidatingWebhookConfiguration
 	require.NoError(b, b.client.Get(b.Context(), key, &validating))
 	for i := range validating.Webhooks {
-		validating.Webhooks[i].NamespaceSelector = elsewhere
+		validating.Webhooks[i].NamespaceSelector = selector
 	}
 	require.NoError(b, b.client.Update(b.Context(), &validating))
 	var mutating admissionv1.MutatingWebhookConfiguration
 	require.NoError(b, b.client.Get(b.Context(), key, &mutating))
 	for i := range mutating.Webhooks {
-		mutating.Webhooks[i].NamespaceSelector = elsewhere
+		mutating.Webhooks[i].NamespaceSelector = selector
 	}
 	require.NoError(b, b.client.Update(b.Context(), &mutating))
 }
@@ -159,7 +154,6 @@ func measuredTarget(round int) string { return fmt.Sprintf("measured-%d", round%
 
 func benchNamespace(kind string, size int) string { return fmt.Sprintf("%s-%d", kind, size) }
 
-// fill creates as many AutoScalers in a namespace as it is for.
 func (b *admissionBench) fill(kind string, size int) {
 	b.Helper()
 	err := createAll(size, func(i int) error {
@@ -168,22 +162,22 @@ func (b *admissionBench) fill(kind string, size int) {
 	require.NoError(b, err, "filling the namespaces")
 }
 
-// benchAutoScaler leaves to the defaulter what can be left to it.
+// benchAutoScaler leaves optional fields unset to exercise the defaulter.
 func benchAutoScaler(namespace, name, target string) *v1alpha1.AutoScaler {
 	a := builders.MakeAutoScaler(namespace, name).Target(target).Poll(0).Metric("load", "total", "100").Obj()
 	a.Spec.Behavior, a.Spec.Metrics[0].MaxAgeSeconds = nil, 0
 	return a
 }
 
-// cost is what admission adds to a creation.
+// cost is the latency that admission adds to a create.
 type cost struct {
 	p50, p99 time.Duration
-	// ratio of the added median to that of a creation without webhooks.
+	// ratio is the added median divided by the median without webhooks.
 	ratio float64
 }
 
-// measure creates an AutoScaler in each namespace of these sizes, in turn, and removes
-// it and its claim again, so that the numbers stay.
+// measure times creates in the namespaces of the given sizes. It deletes each AutoScaler and its
+// binding afterwards to keep the sizes constant.
 func (b *admissionBench) measure(sizes ...int) map[int]cost {
 	b.Helper()
 	var namespaces []string
@@ -195,11 +189,11 @@ func (b *admissionBench) measure(sizes ...int) map[int]cost {
 	times := map[string][]time.Duration{}
 	for round := range admissionWarmUp + admissionRounds {
 		for i := range namespaces {
-			namespace := namespaces[(i+round)%len(namespaces)] // none is always the first
+			namespace := namespaces[(i+round)%len(namespaces)] // rotate to avoid order bias
 			a := benchAutoScaler(namespace, fmt.Sprintf("measured-%d-%d", len(sizes), round), measuredTarget(round))
-			begun := time.Now()
+			start := time.Now()
 			err := b.client.Create(b.Context(), a)
-			took := time.Since(begun)
+			took := time.Since(start)
 			require.NoError(b, err)
 			if round >= admissionWarmUp {
 				times[namespace] = append(times[namespace], took)
@@ -227,12 +221,11 @@ func (b *admissionBench) remove(a *v1alpha1.AutoScaler) {
 	require.NoError(b, client.IgnoreNotFound(b.client.Delete(b.Context(), claim)))
 }
 
-// memory is the operator's resident memory in MiB, once its caches hold what is
-// stored.
+// memory returns the operator's resident memory in MiB once it is stable within 1%.
 func (b *admissionBench) memory() float64 {
 	b.Helper()
 	last := -1.0
-	require.NoError(b, b.settled(func() bool {
+	require.NoError(b, b.poll(func() bool {
 		now := b.resident()
 		same := last > 0 && now < last*1.01 && now > last*0.99
 		last = now
@@ -241,7 +234,7 @@ func (b *admissionBench) memory() float64 {
 	return last
 }
 
-func (b *admissionBench) settled(done func() bool) error {
+func (b *admissionBench) poll(done func() bool) error {
 	ctx, cancel := context.WithTimeout(b.Context(), time.Minute)
 	defer cancel()
 	tick := time.NewTicker(2 * time.Second)
@@ -267,6 +260,6 @@ func (b *admissionBench) resident() float64 {
 			return kib / 1024
 		}
 	}
-	b.Fatal("the kernel does not tell the operator's memory")
+	b.Fatal("no VmRSS in the operator's /proc status")
 	return 0
 }

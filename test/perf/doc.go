@@ -1,4 +1,3 @@
-// Package perf measures, on a real API server, what admission and the guard add to
-// requests. Its tests have the build tag perf: they compare within one run, and want
-// a machine that does nothing else.
+// Package perf measures the cost of admission, the guard and large fleets on a real API server. The
+// tests need the perf build tag and an idle machine, and compare results within one run.
 package perf

@@ -4,10 +4,10 @@ package perf
 
 import "golang.org/x/sync/errgroup"
 
-// writers is how many create at once what is there before a measurement.
+// writers is the number of concurrent creates during setup.
 const writers = 8
 
-// createAll creates n objects, or groups of them.
+// createAll calls create concurrently for each index below n.
 func createAll(n int, create func(i int) error) error {
 	var workers errgroup.Group
 	workers.SetLimit(writers)

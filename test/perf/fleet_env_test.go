@@ -27,15 +27,15 @@ import (
 )
 
 const (
-	// fleetNamespaces is over how many namespaces the fleet is spread, evenly.
+	// fleetNamespaces is the number of namespaces that the fleet is evenly spread over.
 	fleetNamespaces = 100
-	// fleetReplicas is the count that every Deployment has and its load asks for.
+	// fleetReplicas is both the current and the desired replica count of every Deployment.
 	fleetReplicas = 4
 )
 
-// The fleet's MetricProfiles. In eight tenths of the namespaces one query answers for
-// the namespace's AutoScalers, in one tenth a single one for all of them, each by its
-// own series; and the last tenth is like the first eight, until it is moved.
+// The fleet's MetricProfiles. 80% of the namespaces use one query each (own), and 10% share one query
+// with a series per target (shared). The last 10% start like the first group and later move to the
+// hanging endpoint (moved).
 const (
 	fleetOwn    = "own"
 	fleetShared = "shared"
@@ -56,16 +56,16 @@ func fleetNamespace(n int) string { return fmt.Sprintf("fleet-%02d", n) }
 
 func fleetName(i int) string { return fmt.Sprintf("service-%05d", i) }
 
-// fleet is a control plane with the real operator on it, as it is installed: with
-// webhooks and guard, under its own account, elected.
+// fleet is a control plane with the real operator, configured as in production: webhooks, guard, its
+// own ServiceAccount and leader election.
 type fleet struct {
 	*testing.T
-	size          int
-	controlPlane  *env.Env
-	client        client.Client
-	pid           int    // the operator's
-	address       string // of its metrics
-	answers, hang *fixture.MetricServer
+	size             int
+	controlPlane     *env.Env
+	client           client.Client
+	pid              int    // operator process ID
+	address          string // operator metrics address
+	healthy, hanging *fixture.MetricServer
 }
 
 func startFleet(t *testing.T, size int) *fleet {
@@ -73,15 +73,15 @@ func startFleet(t *testing.T, size int) *fleet {
 	require.GreaterOrEqual(t, size, fleetNamespaces, "FLEET: at least one for each namespace")
 	cp := env.New(t, env.Own(), env.Webhooks(), env.Guard())
 	f := &fleet{
-		T: t, size: size, controlPlane: cp, client: guardClient(t, cp.Config), address: fleetAddress(t),
-		answers: fixture.NewMetricServer(t), hang: fixture.NewMetricServer(t),
+		T: t, size: size, controlPlane: cp, client: newClient(t, cp.Config), address: freeAddress(t),
+		healthy: fixture.NewMetricServer(t), hanging: fixture.NewMetricServer(t),
 	}
-	f.answers.Value(100 * fleetReplicas)
-	f.answers.On("by (namespace, deployment)").Func(f.perTarget)
-	f.hang.Hang()
+	f.healthy.Value(100 * fleetReplicas)
+	f.healthy.On("by (namespace, deployment)").Func(f.perTarget)
+	f.hanging.Hang()
 	f.pid = cp.StartOperator(t, env.OperatorOptions{
-		Config: "endpoints: [{name: main, url: '" + f.answers.URL() + "'}, {name: hangs, url: '" + f.hang.URL() + "'}]",
-		// A line for every AutoScaler's first decision would hide what a failure is about.
+		Config: "endpoints: [{name: main, url: '" + f.healthy.URL() + "'}, {name: hangs, url: '" + f.hanging.URL() + "'}]",
+		// Log only errors. One line per AutoScaler would bury the cause of a failure.
 		Args: []string{"--metrics-bind-address=" + f.address, "--metrics-secure=false", "--zap-log-level=error"},
 	}).PID()
 	require.Eventually(t, func() bool {
@@ -89,19 +89,18 @@ func startFleet(t *testing.T, size int) *fleet {
 		err := f.client.Get(t.Context(), client.ObjectKey{Namespace: install.Namespace, Name: controller.FieldManager}, &lease)
 		return err == nil && lease.Spec.HolderIdentity != nil
 	}, time.Minute, 50*time.Millisecond, "the operator is not elected")
-	ofNamespace := func(name string) *v1alpha1.MetricProfile {
+	perNamespace := func(name string) *v1alpha1.MetricProfile {
 		return builders.MakeMetricProfile(name).Query("sum(rate(requests_total{profile='" + name + "', namespace=$namespace}[1m]))").Obj()
 	}
 	shared := builders.MakeMetricProfile(fleetShared).Query("sum by (namespace, deployment) (rate(requests_total[1m]))").Obj()
 	shared.Spec.Series = v1alpha1.SeriesPerTarget
-	for _, profile := range []*v1alpha1.MetricProfile{ofNamespace(fleetOwn), ofNamespace(fleetMoved), shared} {
+	for _, profile := range []*v1alpha1.MetricProfile{perNamespace(fleetOwn), perNamespace(fleetMoved), shared} {
 		require.NoError(t, f.client.Create(t.Context(), profile))
 	}
 	return f
 }
 
-// fleetAddress is one that nobody listened at a moment ago.
-func fleetAddress(t *testing.T) string {
+func freeAddress(t *testing.T) string {
 	t.Helper()
 	l, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0")
 	require.NoError(t, err)
@@ -109,7 +108,7 @@ func fleetAddress(t *testing.T) string {
 	return l.Addr().String()
 }
 
-// perTarget answers with a series for each Deployment of the profile that all share.
+// perTarget serves one series for each Deployment that uses the shared profile.
 func (f *fleet) perTarget(w http.ResponseWriter, _ *http.Request) {
 	at := strconv.FormatFloat(float64(time.Now().UnixMilli())/1000, 'f', 3, 64)
 	var series []string
@@ -123,15 +122,15 @@ func (f *fleet) perTarget(w http.ResponseWriter, _ *http.Request) {
 	_, _ = fmt.Fprintf(w, `{"status":"success","data":{"resultType":"vector","result":[%s]}}`, strings.Join(series, ","))
 }
 
-// create makes the fleet, each Deployment with its AutoScaler, as fast as the API
-// server and the operator's webhooks let it. The operator evaluates meanwhile.
+// create creates the Deployments and AutoScalers as fast as admission allows, while the operator is
+// evaluating.
 func (f *fleet) create() {
 	f.Helper()
 	for n := range fleetNamespaces {
 		require.NoError(f, f.client.Create(f.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: fleetNamespace(n)}}))
 	}
 	var done atomic.Int32
-	begun := time.Now()
+	start := time.Now()
 	err := createAll(f.size, func(i int) error {
 		namespace, name := fleetNamespace(i%fleetNamespaces), fleetName(i)
 		if err := f.client.Create(f.Context(), builders.Deployment(namespace, name, fleetReplicas)); err != nil {
@@ -143,16 +142,15 @@ func (f *fleet) create() {
 			return err
 		}
 		if n := int(done.Add(1)); n%1000 == 0 || n == f.size {
-			f.Logf("fleet: %d of %d created after %.0f s", n, f.size, time.Since(begun).Seconds())
+			f.Logf("fleet: %d of %d created after %.0f s", n, f.size, time.Since(start).Seconds())
 		}
 		return nil
 	})
 	require.NoError(f, err, "creating the fleet")
 }
 
-// move points the last tenth's profile at another endpoint: one write of an
-// administrator.
-func (f *fleet) move(endpoint string) {
+// setEndpoint points the fleetMoved profile at another endpoint in a single update.
+func (f *fleet) setEndpoint(endpoint string) {
 	f.Helper()
 	profile := &v1alpha1.MetricProfile{}
 	require.NoError(f, f.client.Get(f.Context(), client.ObjectKey{Name: fleetMoved}, profile))
@@ -160,9 +158,8 @@ func (f *fleet) move(endpoint string) {
 	require.NoError(f, f.client.Update(f.Context(), profile))
 }
 
-// distinct is the number of queries that the answering endpoint is asked per
-// interval.
-func (f *fleet) distinct(moved bool) int {
+// distinctQueries returns the number of queries that the healthy endpoint should get per interval.
+func (f *fleet) distinctQueries(moved bool) int {
 	distinct := 1 // the shared one
 	for n := range fleetNamespaces {
 		if p := fleetProfile(n); p == fleetOwn || p == fleetMoved && !moved {
@@ -172,19 +169,19 @@ func (f *fleet) distinct(moved bool) int {
 	return distinct
 }
 
-// others are those whose endpoint answers to the end.
-func (f *fleet) others() int {
-	others := 0
+// unaffectedCount returns the number of AutoScalers that stay on the healthy endpoint.
+func (f *fleet) unaffectedCount() int {
+	unaffected := 0
 	for i := range f.size {
 		if fleetProfile(i%fleetNamespaces) != fleetMoved {
-			others++
+			unaffected++
 		}
 	}
-	return others
+	return unaffected
 }
 
-// requests are those that the operator made so far: the number of reads, and the
-// writes by what they were, without its lease.
+// requests counts the operator's reads and writes so far, excluding leases. Writes are keyed by verb
+// and resource.
 func (f *fleet) requests() (reads int, writes map[string]int) {
 	f.Helper()
 	all, err := f.controlPlane.Requests(f.Context(), env.OperatorUser)
@@ -192,7 +189,7 @@ func (f *fleet) requests() (reads int, writes map[string]int) {
 	writes = map[string]int{}
 	for _, r := range all {
 		switch {
-		case r.Resource == "leases": // renewed whatever the fleet does
+		case r.Resource == "leases": // renewals do not depend on the fleet
 		case r.IsWrite():
 			writes[strings.TrimSuffix(r.Verb+" "+r.Resource+"/"+r.Subresource, "/")]++
 		default:

@@ -21,31 +21,29 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// fleetLagMetric is the operator's histogram of the time from a sample's arrival to
-// the decision that it woke.
+// fleetLagMetric is the histogram of the time from a sample's arrival to the decision it triggers.
 const fleetLagMetric = "autoscale_decision_lag_seconds"
 
-// fleetScrape is what the operator tells of itself at one time.
+// fleetScrape is a snapshot of the operator's metrics.
 type fleetScrape struct {
 	lag      fleetHistogram
 	resident float64 // bytes
-	// took and bytes are what the answer cost: it has series for every AutoScaler.
+	// took and bytes are the cost of the scrape, which has series for every AutoScaler.
 	took  time.Duration
 	bytes float64
 }
 
-// scrape asks the operator for its metrics.
 func (f *fleet) scrape() fleetScrape {
 	f.Helper()
 	request, err := http.NewRequestWithContext(f.Context(), http.MethodGet, "http://"+f.address+"/metrics", http.NoBody)
 	require.NoError(f, err)
-	begun := time.Now()
+	start := time.Now()
 	response, err := http.DefaultClient.Do(request)
 	require.NoError(f, err)
 	defer func() { _ = response.Body.Close() }()
 	body, err := io.ReadAll(response.Body)
 	require.NoError(f, err)
-	took := time.Since(begun)
+	took := time.Since(start)
 	require.Equal(f, http.StatusOK, response.StatusCode, "%s", body)
 	parser := expfmt.NewTextParser(model.UTF8Validation)
 	families, err := parser.TextToMetricFamilies(bytes.NewReader(body))
@@ -58,8 +56,8 @@ func (f *fleet) scrape() fleetScrape {
 	}
 }
 
-// cpu is the operator's processor time in seconds, as the kernel has it: what it
-// tells itself would be asked for by a scrape, which costs some.
+// cpu returns the operator's CPU time in seconds. It reads /proc because a scrape would itself use
+// CPU.
 func (f *fleet) cpu() float64 {
 	f.Helper()
 	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", f.pid))
@@ -77,11 +75,10 @@ func (f *fleet) cpu() float64 {
 	return ticks / 100
 }
 
-// fleetHistogram has the cumulative counts of a histogram by its upper bounds.
+// fleetHistogram maps bucket upper bounds to cumulative counts.
 type fleetHistogram map[float64]float64
 
-// fleetHistogramOf adds up the series of a family; without one yet there was nothing
-// to count.
+// fleetHistogramOf sums the series of a family. A nil family yields an empty histogram.
 func fleetHistogramOf(family *dto.MetricFamily) fleetHistogram {
 	h := fleetHistogram{math.Inf(1): 0}
 	for _, m := range family.GetMetric() {
@@ -105,9 +102,8 @@ func (h fleetHistogram) minus(before fleetHistogram) fleetHistogram {
 
 func (h fleetHistogram) count() float64 { return h[math.Inf(1)] }
 
-// quantile is the value that a share q lies below, linear within its bucket, as
-// PromQL's histogram_quantile has it; but what lies above all bounds is infinite, and
-// so is the quantile of nothing.
+// quantile interpolates within a bucket like PromQL's histogram_quantile. Unlike PromQL, it returns
+// +Inf for the overflow bucket and for an empty histogram.
 func (h fleetHistogram) quantile(q float64) float64 {
 	rank := q * h.count()
 	low, below := 0.0, 0.0

@@ -24,70 +24,66 @@ import (
 const (
 	// fleetPoll is the poll interval of every AutoScaler of the fleet.
 	fleetPoll = 15 * time.Second
-	// fleetLag bounds the time from a sample's arrival to the decision, at the 99th
-	// percentile. It is a bucket of the histogram.
-	fleetLag = 2.0
-	// fleetHungRatio and fleetHungMargin are how far the others' lag may lie above the
-	// steady one while an endpoint hangs: whichever lets more pass, as a lag of
-	// milliseconds lies within one bucket or the next by chance.
+	// fleetMaxLag bounds the p99 decision lag, in seconds. It must be a bucket boundary.
+	fleetMaxLag = 2.0
+	// fleetHungRatio and fleetHungMargin limit how much the lag of unaffected AutoScalers may grow while
+	// an endpoint hangs. The looser limit applies, because millisecond lags fall into adjacent buckets by
+	// chance.
 	fleetHungRatio  = 1.5
 	fleetHungMargin = 0.1
-	// fleetQuiet is how many polls without a write make a fleet settled: what only
-	// wavers is written at every fourth.
-	fleetQuiet = 5
-	// fleetOnboarding and fleetSettling bound the waits.
-	fleetOnboarding = 20 * time.Minute
-	fleetSettling   = 15 * time.Minute
+	// fleetQuietPolls is the number of polls without a write after which the fleet is stable. Values that
+	// only fluctuate are written every fourth poll.
+	fleetQuietPolls   = 5
+	onboardingTimeout = 20 * time.Minute
+	settlingTimeout   = 15 * time.Minute
 )
 
-// TestFleet measures what a fleet of AutoScalers costs on a real control plane, from
-// its creation on, in one run: with a constant load, and then with a tenth of it
-// moved to an endpoint that accepts queries and never answers.
+// TestFleet measures the cost of a fleet of AutoScalers on a real control plane: during creation,
+// under constant load, and with a tenth of the fleet moved to an endpoint that never responds.
 func TestFleet(t *testing.T) {
-	size, polls := fleetSetting(t, "FLEET", 10_000), fleetSetting(t, "FLEET_POLLS", 12)
+	size, polls := intFromEnv(t, "FLEET", 10_000), intFromEnv(t, "FLEET_POLLS", 12)
 	f := startFleet(t, size)
 	without := f.scrape()
 	onboarding := f.measure("onboarding", func() {
 		f.create()
 		created := time.Now()
-		f.onboard()
+		f.waitForEvaluation()
 		t.Logf("fleet: the last of %d was evaluated %.1f s after the last create", size, time.Since(created).Seconds())
 	})
-	settling := f.measure("settling", f.settle)
+	settling := f.measure("settling", f.waitForNoWrites)
 	steady := f.measure("steady", func() { f.wait(time.Duration(polls) * fleetPoll) })
 	moving := f.measure("a tenth moves", func() {
-		f.move("hangs")
-		f.settle()
+		f.setEndpoint("hangs")
+		f.waitForNoWrites()
 	})
 	hung := f.measure("a tenth hangs", func() { f.wait(time.Duration(polls) * fleetPoll) })
 
 	last := f.scrape()
 	t.Logf("%d AutoScalers, polled every %s; %.0f MiB without them; a scrape of the operator's metrics is %.1f MiB and takes %.2f s\n%s",
 		size, fleetPoll, mebibytes(without.resident), mebibytes(last.bytes), last.took.Seconds(), fleetTable(size, without, onboarding, settling, steady, moving, hung))
-	f.assertHeld()
-	f.assertQuiet(steady, float64(size*polls), f.distinct(false))
-	f.assertQuiet(hung, float64(f.others()*polls), f.distinct(true))
-	assert.LessOrEqual(t, steady.lag.quantile(0.99), fleetLag, "the lag of a steady fleet, in seconds")
-	// Who hangs is in the same histogram. When 0.9 % of all are slower than this, then
-	// at most 1 % of the others are.
-	others := hung.lag.quantile(1 - 0.01*float64(f.others())/float64(size))
-	assert.LessOrEqual(t, others, fleetLag, "the others' lag while an endpoint hangs, in seconds")
-	assert.LessOrEqual(t, others, max(fleetHungRatio*steady.lag.quantile(0.99), steady.lag.quantile(0.99)+fleetHungMargin),
-		"the others' lag moves while an endpoint hangs, in seconds")
+	f.assertHangIsIsolated()
+	f.assertQuiet(steady, float64(size*polls), f.distinctQueries(false))
+	f.assertQuiet(hung, float64(f.unaffectedCount()*polls), f.distinctQueries(true))
+	assert.LessOrEqual(t, steady.lag.quantile(0.99), fleetMaxLag, "the lag of a steady fleet, in seconds")
+	// The histogram includes the AutoScalers on the hanging endpoint. If 0.9% of all decisions are slower
+	// than this, at most 1% of the unaffected ones are.
+	unaffected := hung.lag.quantile(1 - 0.01*float64(f.unaffectedCount())/float64(size))
+	assert.LessOrEqual(t, unaffected, fleetMaxLag, "lag of unaffected AutoScalers while an endpoint hangs, in seconds")
+	assert.LessOrEqual(t, unaffected, max(fleetHungRatio*steady.lag.quantile(0.99), steady.lag.quantile(0.99)+fleetHungMargin),
+		"lag of unaffected AutoScalers grows while an endpoint hangs, in seconds")
 }
 
-// assertQuiet expects that a phase wrote nothing, decided as often as there were
-// answers, and asked each query once per interval.
+// assertQuiet expects no writes, one decision per sample, and each query once per interval.
 func (f *fleet) assertQuiet(p fleetPhase, decisions float64, distinct int) {
 	f.Helper()
-	assert.Empty(f, p.writes, "%s: writes of the operator, but for its lease", p.name)
-	assert.GreaterOrEqual(f, p.lag.count(), 0.95*decisions, "%s: decisions; the lag is of those that were made", p.name)
+	assert.Empty(f, p.writes, "%s: operator writes, excluding the lease", p.name)
+	assert.GreaterOrEqual(f, p.lag.count(), 0.95*decisions, "%s: too few decisions for the lag to be meaningful", p.name)
 	assert.InEpsilon(f, float64(distinct)/fleetPoll.Seconds(), p.queriesPerSecond(), 0.05, "%s: queries per second", p.name)
 }
 
-// assertHeld expects that an endpoint that hangs is reported for its users, for no
-// other, and has moved no count.
-func (f *fleet) assertHeld() {
+// assertHangIsIsolated expects that only users of the hanging endpoint report it, and that no replica
+// count changed.
+func (f *fleet) assertHangIsIsolated() {
 	f.Helper()
 	for _, n := range []int{0, fleetNamespaces - 1} {
 		var list v1alpha1.AutoScalerList
@@ -101,33 +97,33 @@ func (f *fleet) assertHeld() {
 	}
 }
 
-// fleetPhase is what happened between two readings.
+// fleetPhase holds the measurements of one phase.
 type fleetPhase struct {
 	name      string
 	took      time.Duration
 	lag       fleetHistogram
 	cpu       float64 // seconds
-	resident  float64 // bytes, in the end
-	queries   int     // that the answering endpoint saw
-	abandoned int     // that the hanging one saw
+	resident  float64 // bytes, at the end of the phase
+	queries   int     // received by the healthy endpoint
+	abandoned int     // received by the hanging endpoint
 	reads     int
 	writes    map[string]int
 }
 
 func (p *fleetPhase) queriesPerSecond() float64 { return float64(p.queries) / p.took.Seconds() }
 
-// measure compares the operator's account of itself, and the API server's of it,
-// before and after. What it costs to ask for those is not part of the phase.
+// measure diffs the operator's metrics and the audit log around a phase. The cost of collecting them
+// is excluded.
 func (f *fleet) measure(name string, during func()) fleetPhase {
 	f.Helper()
 	f.Logf("fleet: %s", name)
 	reads, writes := f.requests()
 	lag := f.scrape().lag
-	cpu, queries, abandoned, begun := f.cpu(), f.answers.RequestCount(), f.hang.RequestCount(), time.Now()
+	cpu, queries, abandoned, start := f.cpu(), f.healthy.RequestCount(), f.hanging.RequestCount(), time.Now()
 	during()
 	p := fleetPhase{
-		name: name, took: time.Since(begun), cpu: f.cpu() - cpu,
-		queries: f.answers.RequestCount() - queries, abandoned: f.hang.RequestCount() - abandoned,
+		name: name, took: time.Since(start), cpu: f.cpu() - cpu,
+		queries: f.healthy.RequestCount() - queries, abandoned: f.hanging.RequestCount() - abandoned,
 		writes: map[string]int{},
 	}
 	after := f.scrape()
@@ -155,7 +151,7 @@ func fleetTable(size int, without fleetScrape, phases ...fleetPhase) string {
 		}
 		fmt.Fprintf(table, "%s\t%.0f\t%.0f\t%.1f\t%.1f\t%.0f\t%.2f\t%d\t%d\t%d\t%.4f\t%.0f\t%.1f\n",
 			p.name, p.took.Seconds(), p.lag.count(), 1000*p.lag.quantile(0.5), 1000*p.lag.quantile(0.99),
-			p.lag.count()-p.lag[fleetLag], p.queriesPerSecond(), p.abandoned, p.reads, writes,
+			p.lag.count()-p.lag[fleetMaxLag], p.queriesPerSecond(), p.abandoned, p.reads, writes,
 			p.cpu/p.took.Seconds()/thousands, mebibytes(p.resident), mebibytes(p.resident-without.resident)/thousands)
 	}
 	_ = table.Flush() // a strings.Builder never fails
@@ -164,17 +160,17 @@ func fleetTable(size int, without fleetScrape, phases ...fleetPhase) string {
 
 func mebibytes(bytes float64) float64 { return bytes / (1 << 20) }
 
-// onboard waits until every AutoScaler was evaluated. One namespace after the other,
-// as the last one counts: to list all of them again and again would be a load too.
-func (f *fleet) onboard() {
+// waitForEvaluation waits until every AutoScaler has a decision. It polls one namespace at a time,
+// because repeatedly listing all of them would add load.
+func (f *fleet) waitForEvaluation() {
 	f.Helper()
-	ctx, cancel := context.WithTimeout(f.Context(), fleetOnboarding)
+	ctx, cancel := context.WithTimeout(f.Context(), onboardingTimeout)
 	defer cancel()
 	for n := range fleetNamespaces {
 		for !f.evaluated(ctx, fleetNamespace(n)) {
 			select {
 			case <-ctx.Done():
-				f.Fatalf("not every AutoScaler of namespace %s was evaluated within %s", fleetNamespace(n), fleetOnboarding)
+				f.Fatalf("not every AutoScaler of namespace %s was evaluated within %s", fleetNamespace(n), onboardingTimeout)
 			case <-time.After(250 * time.Millisecond):
 			}
 		}
@@ -193,13 +189,13 @@ func (f *fleet) evaluated(ctx context.Context, namespace string) bool {
 	return true
 }
 
-// settle waits until nothing is written any more.
-func (f *fleet) settle() {
+// waitForNoWrites waits for fleetQuietPolls consecutive polls without a write.
+func (f *fleet) waitForNoWrites() {
 	f.Helper()
 	_, last := f.requests()
 	quiet := 0
-	for begun := time.Now(); quiet < fleetQuiet; {
-		require.Less(f, time.Since(begun), fleetSettling, "the operator does not cease to write: %v", last)
+	for start := time.Now(); quiet < fleetQuietPolls; {
+		require.Less(f, time.Since(start), settlingTimeout, "the operator keeps writing: %v", last)
 		f.wait(fleetPoll)
 		_, writes := f.requests()
 		quiet++
@@ -220,12 +216,12 @@ func (f *fleet) wait(d time.Duration) {
 	}
 }
 
-// fleetSetting is a positive number of the environment.
-func fleetSetting(t *testing.T, name string, otherwise int) int {
+// intFromEnv fails the test if the variable is set to anything but a positive integer.
+func intFromEnv(t *testing.T, name string, fallback int) int {
 	t.Helper()
 	text := os.Getenv(name)
 	if text == "" {
-		return otherwise
+		return fallback
 	}
 	n, err := strconv.Atoi(text)
 	require.NoError(t, err, name)

@@ -28,8 +28,7 @@ import (
 )
 
 const (
-	// guardRounds is how often each request is measured, and guardWarmUp how often it
-	// is made before.
+	// guardRounds requests of each kind are measured, after guardWarmUp unmeasured ones.
 	guardRounds = 600
 	guardWarmUp = 60
 	// guardBound is how much slower a request may be, at the median, in a namespace
@@ -42,20 +41,20 @@ const (
 // ScaleGuard.
 var guardSizes = []int32{0, 100, guardBoundAt, 10_000}
 
-// guardNamespace is a namespace with so many held Deployments, of which one, "held",
-// exists, and one, "free", which is not held.
+// guardNamespace is a namespace whose index lists held Deployments. Only two Deployments exist:
+// "held", which is in the index, and "free", which is not.
 type guardNamespace struct {
 	held  int32
 	name  string
 	times map[string][]time.Duration
 }
 
-// TestGuardCost measures what the guard adds to writes that it lets pass, since those
-// are everybody's: by the size of the namespace's index, in one run, the sizes in turn.
+// TestGuardCost measures the latency that the guard adds to allowed writes, because every client pays
+// it. Index sizes are interleaved within one run.
 func TestGuardCost(t *testing.T) {
 	cp := env.New(t, env.Own(), env.Guard())
-	operator := guardClient(t, cp.UserConfig(env.OperatorUser, "system:masters"))
-	deployer := guardClient(t, cp.UserConfig("system:serviceaccount:argocd:deployer", "system:masters"))
+	operator := newClient(t, cp.UserConfig(env.OperatorUser, "system:masters"))
+	deployer := newClient(t, cp.UserConfig("system:serviceaccount:argocd:deployer", "system:masters"))
 	var namespaces []*guardNamespace
 	for _, size := range guardSizes {
 		namespaces = append(namespaces, prepareGuardNamespace(t, operator, deployer, size))
@@ -79,11 +78,11 @@ func TestGuardCost(t *testing.T) {
 	for round := range guardWarmUp + guardRounds {
 		for _, m := range measurements {
 			for i := range namespaces {
-				ns := namespaces[(i+round)%len(namespaces)] // none is always the first after another request
-				begun := time.Now()
+				ns := namespaces[(i+round)%len(namespaces)] // rotate to avoid order bias
+				start := time.Now()
 				require.NoError(t, m.do(t.Context(), ns.name, round))
 				if round >= guardWarmUp {
-					ns.times[m.name] = append(ns.times[m.name], time.Since(begun))
+					ns.times[m.name] = append(ns.times[m.name], time.Since(start))
 				}
 			}
 		}
@@ -113,7 +112,7 @@ func quantile(times []time.Duration, q float64) time.Duration {
 
 func milliseconds(d time.Duration) float64 { return float64(d) / float64(time.Millisecond) }
 
-func guardClient(t *testing.T, config *rest.Config) client.Client {
+func newClient(t *testing.T, config *rest.Config) client.Client {
 	t.Helper()
 	scheme := runtime.NewScheme()
 	require.NoError(t, clientgoscheme.AddToScheme(scheme))
@@ -141,7 +140,7 @@ func prepareGuardNamespace(t *testing.T, operator, deployer client.Client, held 
 		name := fmt.Sprintf("service-%05d", i)
 		index += v1alpha1.HeldEntry(name, name)
 	}
-	index += v1alpha1.HeldEntry("held", "held") // the last: the longest search
+	index += v1alpha1.HeldEntry("held", "held") // last entry, the worst case for the search
 	require.NoError(t, operator.Create(t.Context(), &v1alpha1.ScaleGuard{
 		ObjectMeta: metav1.ObjectMeta{Namespace: ns.name, Name: "guard"},
 		Spec:       v1alpha1.ScaleGuardSpec{Count: held, Held: index},
