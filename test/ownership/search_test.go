@@ -1,5 +1,5 @@
-// Package ownership searches the states that AutoScalers of one Deployment can get into for
-// one that lasts although nobody owns the replica count.
+// Package ownership explores the reachable states of AutoScalers that target one Deployment, and
+// checks that the replica count never stays without an owner.
 package ownership
 
 import (
@@ -29,7 +29,7 @@ import (
 	"example.com/platform/autoscale-operator/webhook"
 )
 
-// state is what is stored, and under way.
+// state holds the stored objects and in-flight creates.
 type state struct {
 	now     time.Time
 	stored  map[string]*v1alpha1.AutoScaler
@@ -38,8 +38,8 @@ type state struct {
 	admitted []*v1alpha1.AutoScaler
 }
 
-// key is the same for states with the same future: UIDs, epochs and the clock are replaced
-// by what they are compared with.
+// key is equal for equivalent states. It reduces UIDs, epochs and times to the results of the
+// comparisons that use them.
 func (s *state) key() string {
 	var text strings.Builder
 	created := slices.SortedFunc(maps.Values(s.stored), func(a, b *v1alpha1.AutoScaler) int {
@@ -66,7 +66,7 @@ func ownerOf(b *v1alpha1.ScaleBinding) string {
 	return b.Spec.OwnerRef.Name
 }
 
-// holder is the stored AutoScaler that asks for the count and has it, or nil.
+// holder returns the stored, non-dry-run AutoScaler that holds the binding, or nil.
 func (s *state) holder() *v1alpha1.AutoScaler {
 	if s.binding == nil || s.binding.Phase() != v1alpha1.PhaseHeld {
 		return nil
@@ -77,7 +77,7 @@ func (s *state) holder() *v1alpha1.AutoScaler {
 	return nil
 }
 
-// operator runs the admission and the reconciler of the program on a store.
+// operator runs the real validator and reconciler against a fake store.
 type operator struct {
 	*testing.T
 	store      *store
@@ -118,14 +118,14 @@ type noEvents struct{}
 
 func (noEvents) Eventf(_, _ runtime.Object, _, _, _, _ string, _ ...any) {}
 
-// step changes a state, of which it has a copy, and reports whether it was possible.
+// step is a state transition. do mutates a copy of the state and reports whether the step was possible.
 type step struct {
 	name string
 	do   func(o *operator, s *state) bool
 }
 
-// on returns the state after a step.
-func (o *operator) on(s state, do func(o *operator, s *state) bool) (state, bool) {
+// apply returns the state after a step.
+func (o *operator) apply(s state, do func(o *operator, s *state) bool) (state, bool) {
 	s.stored, s.admitted = maps.Clone(s.stored), slices.Clone(s.admitted)
 	o.store.state = s
 	o.clock.SetTime(s.now)
@@ -138,9 +138,9 @@ func (o *operator) reconcile(name string) {
 	require.NoError(o, err)
 }
 
-// create returns a new object, as the API server shows it to admission.
-func (o *operator) create(s *state, name string) *v1alpha1.AutoScaler {
-	s.now = s.now.Add(time.Microsecond) // no two are created at once
+// newAutoScaler returns an object as the API server passes it to admission.
+func (o *operator) newAutoScaler(s *state, name string) *v1alpha1.AutoScaler {
+	s.now = s.now.Add(time.Microsecond) // keep creation timestamps unique
 	o.clock.SetTime(s.now)
 	o.uids++
 	a := builders.MakeAutoScaler("ns", name).UID(fmt.Sprint(o.uids)).ClaimPolicy(v1alpha1.ClaimWait).Obj()
@@ -148,14 +148,14 @@ func (o *operator) create(s *state, name string) *v1alpha1.AutoScaler {
 	return a
 }
 
-// admit asks admission for a create.
+// admit runs admission for a create without storing the object.
 func admit(name string) step {
 	return step{"create " + name, func(o *operator, s *state) bool {
 		if len(s.admitted) == maxAdmitted {
 			return false
 		}
-		a := o.create(s, name)
-		if _, err := o.admission.ValidateCreate(request(o.T, admissionv1.Create), a); err != nil {
+		a := o.newAutoScaler(s, name)
+		if _, err := o.admission.ValidateCreate(admissionContext(o.T, admissionv1.Create), a); err != nil {
 			return false // the name is taken
 		}
 		s.admitted = append(s.admitted, a)
@@ -163,8 +163,8 @@ func admit(name string) step {
 	}}
 }
 
-// end stores an admitted create, or refuses it as a quota does.
-func end(i int, stores bool) step {
+// finishCreate stores an admitted create, or rejects it as a quota would.
+func finishCreate(i int, stores bool) step {
 	return step{fmt.Sprintf("create %d ends, stored: %t", i, stores), func(_ *operator, s *state) bool {
 		if i >= len(s.admitted) {
 			return false
@@ -179,27 +179,26 @@ func end(i int, stores bool) step {
 	}}
 }
 
-// bypass stores a create while admission is off.
-func bypass(name string) step {
+func createWithoutAdmission(name string) step {
 	return step{"create without admission " + name, func(o *operator, s *state) bool {
 		if s.stored[name] != nil {
 			return false
 		}
-		s.stored[name] = o.create(s, name)
+		s.stored[name] = o.newAutoScaler(s, name)
 		return true
 	}}
 }
 
-// turn switches an AutoScaler's dry run, or tries to: a later webhook may refuse the update.
-func turn(name string, stores bool) step {
-	return step{fmt.Sprintf("switch the dry run of %s, stored: %t", name, stores), func(o *operator, s *state) bool {
+// toggleDryRun flips spec.dryRun. If stores is false, a later webhook rejects the update.
+func toggleDryRun(name string, stores bool) step {
+	return step{fmt.Sprintf("toggle dryRun of %s, stored: %t", name, stores), func(o *operator, s *state) bool {
 		old := s.stored[name]
 		if old == nil {
 			return false
 		}
 		a := old.DeepCopy()
 		a.Spec.DryRun = !a.Spec.DryRun
-		_, err := o.admission.ValidateUpdate(request(o.T, admissionv1.Update), old, a)
+		_, err := o.admission.ValidateUpdate(admissionContext(o.T, admissionv1.Update), old, a)
 		require.NoError(o, err)
 		if stores {
 			s.stored[name] = a
@@ -208,7 +207,7 @@ func turn(name string, stores bool) step {
 	}}
 }
 
-func request(t *testing.T, operation admissionv1.Operation) context.Context {
+func admissionContext(t *testing.T, operation admissionv1.Operation) context.Context {
 	t.Helper()
 	return admission.NewContextWithRequest(t.Context(), admission.Request{AdmissionRequest: admissionv1.AdmissionRequest{Operation: operation}})
 }
@@ -225,7 +224,7 @@ func remove(name string) step {
 	}}
 }
 
-// wait lets the grace of claims pass. No create is under way for so long.
+// wait advances the clock past the claim grace period. No create stays in flight that long.
 var wait = step{"wait", func(_ *operator, s *state) bool {
 	s.now = s.now.Add(binding.GracePeriod + time.Second)
 	return len(s.admitted) == 0
@@ -233,16 +232,15 @@ var wait = step{"wait", func(_ *operator, s *state) bool {
 
 const (
 	maxAdmitted = 2
-	// maxPolls is how often all are evaluated until somebody must own the count.
+	// maxPolls is the number of reconcile rounds after which there must be an owner.
 	maxPolls = 3
 )
 
-// ends reports whether one of the stored AutoScalers gets the count when nobody does
-// anything any more.
-func (o *operator) ends(s state) bool {
+// converges reports whether a stored AutoScaler becomes the owner without further client requests.
+func (o *operator) converges(s state) bool {
 	s.admitted = nil
 	for range maxPolls {
-		s, _ = o.on(s, func(o *operator, s *state) bool {
+		s, _ = o.apply(s, func(o *operator, s *state) bool {
 			for _, name := range names {
 				o.reconcile(name)
 			}
@@ -259,26 +257,26 @@ func (o *operator) ends(s state) bool {
 
 var names = []string{"a", "b", "c"}
 
-// Every order of creates that are refused late, repeated or slow, of deletions and of evaluations
-// is tried, with the program's own functions. For two AutoScalers dry runs begin and end, and
-// admission is off at times. (All of it for three has 70,000 states, and ends too.)
+// The search tries every order of creates (rejected late, repeated or slow), deletes and reconciles
+// against the production code. With two AutoScalers it also toggles dryRun and bypasses admission.
+// (All steps with three AutoScalers reach 70,000 states and also pass.)
 func TestEveryWaitEndsAndNobodyLosesTheCount(t *testing.T) {
 	creates := []step{wait}
 	for i := range maxAdmitted {
-		creates = append(creates, end(i, true), end(i, false))
+		creates = append(creates, finishCreate(i, true), finishCreate(i, false))
 	}
 	three, two := slices.Clone(creates), slices.Clone(creates)
 	for i, name := range names {
 		three = append(three, admit(name), evaluate(name), remove(name))
 		if i < 2 {
-			two = append(two, admit(name), evaluate(name), remove(name), bypass(name), turn(name, true), turn(name, false))
+			two = append(two, admit(name), evaluate(name), remove(name), createWithoutAdmission(name), toggleDryRun(name, true), toggleDryRun(name, false))
 		}
 	}
 	t.Run("three AutoScalers", func(t *testing.T) { search(t, three) })
 	t.Run("two AutoScalers", func(t *testing.T) { search(t, two) })
 }
 
-// search visits each state that the steps lead to.
+// search visits all reachable states breadth-first.
 func search(t *testing.T, steps []step) {
 	t.Helper()
 	o := newOperator(t)
@@ -289,17 +287,17 @@ func search(t *testing.T, steps []step) {
 	first := visit{state: state{now: time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC), stored: map[string]*v1alpha1.AutoScaler{}}}
 	seen := map[string]bool{first.key(): true}
 	for queue := []visit{first}; len(queue) > 0; queue = queue[1:] {
-		at := queue[0]
-		require.True(t, o.ends(at.state), "nobody ever owns the count after: %s", strings.Join(at.path, ", "))
-		holder := at.holder()
+		current := queue[0]
+		require.True(t, o.converges(current.state), "no AutoScaler becomes the owner after: %s", strings.Join(current.path, ", "))
+		holder := current.holder()
 		for _, step := range steps {
-			next, possible := o.on(at.state, step.do)
+			next, possible := o.apply(current.state, step.do)
 			if !possible {
 				continue
 			}
-			path := append(slices.Clone(at.path), step.name)
+			path := append(slices.Clone(current.path), step.name)
 			if holder != nil && next.stored[holder.Name] == holder {
-				require.True(t, next.holder() == holder, "the count is taken from its owner by: %s", strings.Join(path, ", "))
+				require.True(t, next.holder() == holder, "the owner loses the binding after: %s", strings.Join(path, ", "))
 			}
 			if key := next.key(); !seen[key] {
 				seen[key] = true

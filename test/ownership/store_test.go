@@ -15,9 +15,8 @@ import (
 	"example.com/platform/autoscale-operator/test/builders"
 )
 
-// store is an API server of one namespace whose content is a state. It replaces objects
-// and never changes them, so that states can share them. Status writes of AutoScalers are
-// dropped: no decision about ownership reads them.
+// store is a fake single-namespace API server backed by a state. It never mutates objects, so states
+// can share them. It drops AutoScaler status writes, because ownership does not depend on them.
 type store struct {
 	client.Client
 	state
@@ -49,14 +48,14 @@ func (s *store) Get(_ context.Context, key client.ObjectKey, obj client.Object, 
 	case *appsv1.Deployment:
 		deployment.DeepCopyInto(into)
 	default:
-		panic("not stored here")
+		panic("unsupported type")
 	}
 	return nil
 }
 
 func (s *store) List(_ context.Context, list client.ObjectList, options ...client.ListOption) error {
 	switch into := list.(type) {
-	case *v1alpha1.AutoScalerList: // all are of the one Deployment
+	case *v1alpha1.AutoScalerList: // all target the same Deployment
 		for _, name := range slices.Sorted(maps.Keys(s.stored)) {
 			into.Items = append(into.Items, *s.stored[name].DeepCopy())
 		}
@@ -68,7 +67,7 @@ func (s *store) List(_ context.Context, list client.ObjectList, options ...clien
 			into.Items = append(into.Items, *s.binding.DeepCopy())
 		}
 	default:
-		panic("not stored here")
+		panic("unsupported type")
 	}
 	return nil
 }
