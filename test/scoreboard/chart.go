@@ -43,7 +43,7 @@ func (b *board) bars() string {
 		{"minutes short of capacity a day", "%.1f", func(s *score) float64 { return s.perDay(s.short.Minutes()) }},
 		{"replica-hours a day", "%.0f", func(s *score) float64 { return s.perDay(s.hours) }},
 	} {
-		x, most := float64(left+n*panel), 0.0
+		x, most := float64(left+n*panel), 1.0
 		for _, name := range names {
 			most = max(most, measure.of(b.of(daily, compared, name)))
 		}
@@ -60,16 +60,16 @@ func (b *board) bars() string {
 	return p.svg()
 }
 
-// morning records the moments of a time.
+// morning records the moments between from and to.
 type morning struct {
 	from, to time.Time
 	moments  []simulate.Moment
 }
 
-// Step is in the moments.
+// Step implements simulate.Recorder.
 func (*morning) Step(*simulate.Step) error { return nil }
 
-// Moment keeps one.
+// Moment keeps one moment per minute.
 func (m *morning) Moment(moment *simulate.Moment) {
 	if !moment.At.Before(m.from) && moment.At.Before(m.to) && moment.At.Second() == 0 {
 		kept := *moment
@@ -78,7 +78,7 @@ func (m *morning) Moment(moment *simulate.Moment) {
 	}
 }
 
-// hours draws the ready replicas of a time beside those that the load needs.
+// hours draws the ready replicas and the needed ones between from and to.
 func (r run) hours(ctx context.Context, load *loads.Load, from, to time.Duration, all []autoscaler) (string, error) {
 	m := &morning{from: load.Start.Add(from), to: load.Start.Add(to)}
 	if err := r.simulate(ctx, load, all, m); err != nil {

@@ -53,11 +53,11 @@ func (r run) equal(ctx context.Context, load *loads.Load, short time.Duration) (
 	var best, last *simulate.Summary
 	for low, high := 0.2, 1.2; high-low > precision; {
 		target := (low + high) / 2
-		came, err := r.play(ctx, load, []autoscaler{{"HPA", func(time.Duration) (simulate.Autoscaler, error) { return kubernetes(target) }}})
+		results, err := r.play(ctx, load, []autoscaler{{"HPA", func(time.Duration) (simulate.Autoscaler, error) { return kubernetes(target) }}})
 		if err != nil {
 			return nil, err
 		}
-		if last = &came[0]; last.Under <= short {
+		if last = &results[0]; last.Under <= short {
 			low, best = target, last
 		} else {
 			high = target
@@ -66,7 +66,7 @@ func (r run) equal(ctx context.Context, load *loads.Load, short time.Duration) (
 	return cmp.Or(best, last), nil
 }
 
-// source gives a load to a simulation.
+// source feeds a load into a simulation.
 type source struct {
 	*loads.Load
 	now int
@@ -91,7 +91,7 @@ type recorder struct {
 	summaries []simulate.Summary
 }
 
-// Moment is in the step.
+// Moment implements simulate.Recorder.
 func (*recorder) Moment(*simulate.Moment) {}
 
 // Step counts a step.

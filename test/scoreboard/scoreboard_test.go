@@ -41,10 +41,10 @@ func TestAForecastIsAheadOfDailyPeaksAndOffWithoutADailyPattern(t *testing.T) {
 		sums[i] = map[bool]*score{true: {}, false: {}}
 	}
 	for _, load := range loads.Synthetic(seed, days) {
-		came, err := compared.play(t.Context(), &load, autoscalers[1:])
+		results, err := compared.play(t.Context(), &load, autoscalers[1:])
 		require.NoError(t, err)
 		for i := range sums {
-			sums[i][load.Daily()].add(&came[i])
+			sums[i][load.Daily()].add(&results[i])
 		}
 	}
 	without, with := sums[0], sums[1]
@@ -63,10 +63,10 @@ func TestFailingQueriesHardlyCostReplicaHours(t *testing.T) {
 	good, err := run{readyAfter: time.Minute}.play(t.Context(), spikes, autoscalers[1:2])
 	require.NoError(t, err)
 	for _, share := range []float64{0.02, 0.05, 0.1} {
-		came, err := run{time.Minute, share}.play(t.Context(), spikes, autoscalers[1:2])
+		results, err := run{time.Minute, share}.play(t.Context(), spikes, autoscalers[1:2])
 		require.NoError(t, err)
-		t.Logf("%.0f %% fail: %.4f times the replica-hours", 100*share, came[0].ReplicaSeconds/good[0].ReplicaSeconds)
-		assert.InEpsilon(t, good[0].ReplicaSeconds, came[0].ReplicaSeconds, 0.02, "%.0f %% of the queries fail", 100*share)
+		t.Logf("%.0f %% fail: %.4f times the replica-hours", 100*share, results[0].ReplicaSeconds/good[0].ReplicaSeconds)
+		assert.InEpsilon(t, good[0].ReplicaSeconds, results[0].ReplicaSeconds, 0.02, "%.0f %% of the queries fail", 100*share)
 	}
 }
 
@@ -100,9 +100,30 @@ func TestARecordingIsReadWhateverItsUnit(t *testing.T) {
 	require.Len(t, read, 1)
 	assert.Equal(t, "shop", read[0].Name)
 	assert.InDeltaSlice(t, []float64{5, 10, 15}, read[0].Values, 1e-9, "it needs 10 replicas on average")
-	require.NoError(t, os.WriteFile(filepath.Join(folder, "shop.csv"), []byte("time,value\n60,100\n120,200\n240,300\n"), 0o600))
-	_, err = loads.Read(folder)
-	assert.ErrorContains(t, err, "shop.csv: line 4: it is 2m0s after the line before")
+}
+
+func TestABadRecordingIsRefusedWithItsLine(t *testing.T) {
+	for rows, want := range map[string]string{
+		"60,1\n120,2\n240,3": "line 4: it is 2m0s after the line before",
+		"60,1\n60,2":         "line 3: it is 0s after the line before",
+		"120,1\n60,2":        "line 3: it is -1m0s after the line before",
+		"60000,1\n120000,2":  "line 3: it is 16h40m0s after the line before; use ascending Unix seconds",
+		"60,1\n120,NaN":      "line 3: the value is NaN",
+		"60,+Inf\n120,1":     "line 2: the value is +Inf",
+		"60,1\n120,-1":       "line 3: the value is -1",
+		"60,0\n120,0":        "all values are 0",
+	} {
+		folder := t.TempDir()
+		require.NoError(t, os.WriteFile(filepath.Join(folder, "shop.csv"), []byte("time,value\n"+rows), 0o600))
+		_, err := loads.Read(folder)
+		assert.ErrorContains(t, err, "shop.csv: "+want)
+	}
+}
+
+func TestLoadsWithoutADailyPatternHaveASummaryAndAChart(t *testing.T) {
+	b, err := play(t.Context(), []loads.Load{{Name: "flat", Start: time.Unix(0, 0), Step: time.Minute, Values: []float64{5, 5, 5, 5}}}, autoscalers)
+	require.NoError(t, err)
+	assert.NotContains(t, b.table()+b.summary()+b.bars(), "NaN")
 }
 
 func TestOnlyTheTableOfThePageIsWritten(t *testing.T) {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -24,14 +25,12 @@ var (
 // asGoodHPA has a target so low that it is short for no longer than the AutoScaler with forecast.
 const asGoodHPA = "HPA with headroom"
 
-// score is what came of one or more loads for an autoscaler.
+// score is an autoscaler's result on one or more loads.
 type score struct {
-	// played in all loads.
 	played time.Duration
-	// hours are replica-hours, needed, excess and missing replica-seconds: those that the load
-	// needed, those beyond them, and those of them that were not ready.
+	// hours are replica-hours; the others are replica-seconds.
 	hours, needed, excess, missing float64
-	// short is the time in which any were missing.
+	// short is the time in which replicas were missing.
 	short   time.Duration
 	changes int
 }
@@ -46,8 +45,8 @@ func (s *score) add(from *simulate.Summary) {
 	s.changes += from.Ups + from.Downs
 }
 
-// perDay is a sum for each day that was played.
-func (s *score) perDay(sum float64) float64 { return sum / (s.played.Hours() / 24) }
+// perDay is the daily average of a sum, and 0 if nothing was played.
+func (s *score) perDay(sum float64) float64 { return sum / cmp.Or(s.played.Hours()/24, 1) }
 
 // Rows for several loads.
 const (
@@ -87,17 +86,17 @@ func play(ctx context.Context, played []loads.Load, all []autoscaler) (*board, e
 		for _, after := range readyAfter {
 			for _, share := range failing {
 				r := run{after, share}
-				came, err := r.play(ctx, load, all)
+				results, err := r.play(ctx, load, all)
 				if err != nil {
 					return nil, fmt.Errorf("%s: %w", load.Name, err)
 				}
 				for n := range all {
-					b.add(load.Name, pattern, r, all[n].name, &came[n])
+					b.add(load.Name, pattern, r, all[n].name, &results[n])
 				}
 				if all[len(all)-1].name != withForecast {
 					continue
 				}
-				equal, err := r.equal(ctx, load, came[len(all)-1].Under)
+				equal, err := r.equal(ctx, load, results[len(all)-1].Under)
 				if err != nil {
 					return nil, err
 				}
@@ -167,19 +166,22 @@ func (b *board) table() string {
 // summary is the result on the loads with a daily pattern in one sentence.
 func (b *board) summary() string {
 	without, with, hpa := b.of(daily, compared, "AutoScaler"), b.of(daily, compared, withForecast), b.of(daily, compared, asGoodHPA)
+	if without.short == 0 {
+		return "> No load has both a daily pattern and a shortage, so a forecast has nothing to improve.\n"
+	}
 	more := func(s *score) float64 { return 100 * (s.hours/without.hours - 1) }
 	return fmt.Sprintf("> With a forecast, services with a daily pattern are short of capacity for **%.0f %% less time**: %.0f minutes a day instead of %.0f. "+
 		"That costs %.0f %% more replica-hours. An HPA needs %.0f %% more to be as good.\n",
 		100-100*with.short.Minutes()/without.short.Minutes(), with.perDay(with.short.Minutes()), without.perDay(without.short.Minutes()), more(with), more(hpa))
 }
 
-// What is written stands between these lines of the page.
+// Markers around the generated parts of the page.
 const (
 	begin = "<!-- written by make scoreboard: %s -->\n"
 	end   = "<!-- end -->\n"
 )
 
-// write puts a text into a place of a page.
+// write replaces one generated part of a page.
 func write(page, place, text string) error {
 	old, err := os.ReadFile(page)
 	if err != nil {

@@ -6,6 +6,7 @@ import (
 	"encoding/csv"
 	"errors"
 	"fmt"
+	"math"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -41,8 +42,7 @@ func mean(values []float64) float64 {
 // meanReplicas is how many replicas a recording needs on average. Its unit is unknown.
 const meanReplicas = 10
 
-// Read reads the CSV files of a folder: lines of a time in Unix seconds and a value, after a
-// line of names.
+// Read reads the CSV files of a folder: a header, then rows of a time in Unix seconds and a value.
 func Read(folder string) ([]Load, error) {
 	files, err := filepath.Glob(filepath.Join(folder, "*.csv"))
 	if err != nil {
@@ -66,36 +66,49 @@ func readFile(name string) (Load, error) {
 		return Load{}, err
 	}
 	defer file.Close()
-	lines, err := csv.NewReader(file).ReadAll()
+	rows, err := csv.NewReader(file).ReadAll()
 	if err != nil {
 		return Load{}, err
 	}
-	const fewest = 3 // the names, and two values with a step between them
-	if len(lines) < fewest || len(lines[0]) != 2 {
-		return Load{}, errors.New("lines of a time and a value are expected, after a line of names")
+	const fewest = 3 // the header, and two rows with a step between them
+	if len(rows) < fewest || len(rows[0]) != 2 {
+		return Load{}, errors.New("expected a header and at least two rows of time,value")
 	}
 	l := Load{Name: strings.TrimSuffix(filepath.Base(name), ".csv")}
-	var last time.Time
-	for i, line := range lines[1:] {
-		seconds, timeErr := strconv.ParseInt(line[0], 10, 64)
-		value, valueErr := strconv.ParseFloat(line[1], 64)
-		if err := cmp.Or(timeErr, valueErr); err != nil {
+	for i, row := range rows[1:] {
+		if err := l.appendRow(row); err != nil {
 			return Load{}, fmt.Errorf("line %d: %w", i+2, err)
 		}
-		at := time.Unix(seconds, 0).UTC()
-		switch step := at.Sub(last); {
-		case i == 0:
-			l.Start = at
-		case i == 1:
-			l.Step = step
-		case step != l.Step:
-			return Load{}, fmt.Errorf("line %d: it is %s after the line before, and the others are %s apart", i+2, step, l.Step)
-		}
-		l.Values, last = append(l.Values, value), at
+	}
+	if mean(l.Values) == 0 {
+		return Load{}, errors.New("all values are 0; leave the file out")
 	}
 	scale := meanReplicas / mean(l.Values)
 	for i := range l.Values {
 		l.Values[i] *= scale
 	}
 	return l, nil
+}
+
+func (l *Load) appendRow(row []string) error {
+	seconds, timeErr := strconv.ParseInt(row[0], 10, 64)
+	value, valueErr := strconv.ParseFloat(row[1], 64)
+	if err := cmp.Or(timeErr, valueErr); err != nil {
+		return err
+	}
+	at := time.Unix(seconds, 0).UTC()
+	switch step := at.Sub(l.Start) - time.Duration(len(l.Values)-1)*l.Step; {
+	case value < 0 || math.IsNaN(value) || math.IsInf(value, 0):
+		return fmt.Errorf("the value is %v; use a finite number of 0 or more", value)
+	case len(l.Values) == 0:
+		l.Start = at
+	case len(l.Values) > 1 && step != l.Step:
+		return fmt.Errorf("it is %s after the line before, and the others are %s apart; resample the file", step, l.Step)
+	case step <= 0 || step > time.Hour:
+		return fmt.Errorf("it is %s after the line before; use ascending Unix seconds, at most an hour apart", step)
+	default:
+		l.Step = step
+	}
+	l.Values = append(l.Values, value)
+	return nil
 }
