@@ -78,7 +78,7 @@ func New(configs []Config, defaults v1alpha1.Defaults) (*Set, error) {
 		set.rules = append(set.rules, r)
 	}
 	if len(errs) == 0 {
-		errs = set.evaluateSample()
+		errs = set.evaluateExample()
 	}
 	if len(errs) > 0 {
 		return nil, errors.Join(errs...)

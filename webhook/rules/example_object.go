@@ -16,19 +16,19 @@ import (
 	"example.com/platform/autoscale-operator/expr"
 )
 
-// evaluateSample finds mistakes that the compiler cannot, because the variables have no types: fields that
+// evaluateExample finds mistakes that the compiler cannot, because the variables have no types: fields that
 // do not exist, and results of a wrong type. It evaluates each rule for an update and a create of an
 // AutoScaler with all fields. Other errors can be right for other AutoScalers, as that of a missing label.
-func (s *Set) evaluateSample() []error {
+func (s *Set) evaluateExample() []error {
 	create := Input{
-		Object:    sample("sample"),
+		Object:    example("example"),
 		Namespace: &Namespace{Name: "default"},
-		Request:   Request{Operation: "CREATE", Username: "sample", Groups: []string{"sample"}},
-		Others:    []v1alpha1.AutoScaler{*sample("other")},
+		Request:   Request{Operation: "CREATE", Username: "example", Groups: []string{"example"}},
+		Others:    []v1alpha1.AutoScaler{*example("other")},
 	}
 	create.Others[0].Spec.DryRun = false
 	update := create
-	update.OldObject = sample("sample")
+	update.OldObject = example("example")
 	update.Request.Operation = "UPDATE"
 	var inputs []map[string]any
 	for _, in := range []*Input{&update, &create} {
@@ -98,32 +98,32 @@ func checkPath(value any, path []string) error {
 	return nil
 }
 
-// sample is an AutoScaler with every field of its spec set.
-func sample(name string) *v1alpha1.AutoScaler {
+// example is an AutoScaler with every field of its spec set.
+func example(name string) *v1alpha1.AutoScaler {
 	return &v1alpha1.AutoScaler{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name},
 		Spec: v1alpha1.AutoScalerSpec{
 			TargetRef:   v1alpha1.TargetReference{Name: name},
 			MinReplicas: 2, MaxReplicas: 20, PollIntervalSeconds: 15,
-			Paused: true, PausedUntil: &metav1.Time{Time: time.Unix(0, 0)}, PauseReason: "sample",
+			Paused: true, PausedUntil: &metav1.Time{Time: time.Unix(0, 0)}, PauseReason: "example",
 			DryRun: true, ClaimPolicy: v1alpha1.ClaimReject,
 			Metrics: []v1alpha1.MetricSpec{{
-				Name: "load", Type: v1alpha1.MetricTypePrometheus, MetricProfileRef: "sample",
+				Name: "load", Type: v1alpha1.MetricTypePrometheus, MetricProfileRef: "example",
 				TargetPerReplica: "100", MaxAgeSeconds: 60,
-				Parameters: map[string]string{"sample": "sample"}, Behavior: sampleBehavior(),
+				Parameters: map[string]string{"example": "example"}, Behavior: exampleBehavior(),
 			}},
-			Behavior: sampleBehavior(),
+			Behavior: exampleBehavior(),
 			Fallback: &v1alpha1.Fallback{FloorReplicas: 4, AfterSeconds: 300},
 			Forecast: &v1alpha1.Forecast{Mode: v1alpha1.ForecastObserve, TimeZone: "UTC"},
 			Schedules: []v1alpha1.Schedule{{
-				Name: "sample", Start: "0 8 * * 1-5", DurationSeconds: 3600, TimeZone: "Europe/Berlin",
+				Name: "example", Start: "0 8 * * 1-5", DurationSeconds: 3600, TimeZone: "Europe/Berlin",
 				MinReplicas: new(int32(4)), MaxReplicas: new(int32(20)), Freeze: v1alpha1.FreezeScaleDown,
 			}},
 		},
 	}
 }
 
-func sampleBehavior() *v1alpha1.Behavior {
+func exampleBehavior() *v1alpha1.Behavior {
 	return &v1alpha1.Behavior{
 		ScaleUpMaxStep: new(intstr.FromInt32(4)), ScaleDownMaxStep: new(intstr.FromInt32(2)),
 		ScaleUpRate:                   &v1alpha1.ScaleRate{MaxReplicas: intstr.FromInt32(10), PeriodSeconds: 60},

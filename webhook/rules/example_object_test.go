@@ -12,7 +12,7 @@ import (
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 )
 
-func TestTheSampleHasEveryFieldOfASpec(t *testing.T) {
+func TestTheExampleHasEveryFieldOfASpec(t *testing.T) {
 	var look func(path string, v reflect.Value)
 	look = func(path string, v reflect.Value) {
 		if !assert.False(t, v.IsZero(), "%s is not set", path) {
@@ -34,29 +34,29 @@ func TestTheSampleHasEveryFieldOfASpec(t *testing.T) {
 			}
 		}
 	}
-	look("spec", reflect.ValueOf(sample("web").Spec))
+	look("spec", reflect.ValueOf(example("web").Spec))
 }
 
 func TestAFieldThatNoAutoScalerHasStopsTheStart(t *testing.T) {
 	for name, tc := range map[string]struct{ expression, want string }{
-		"misspelled":                       {"object.spec.maxReplica <= 10", `at 1:12: object.spec has no field "maxReplica"; it has behavior, claimPolicy, dryRun, fallback, forecast, maxReplicas,`},
-		"where the sample does not get to": {"object.spec.minReplicas > 0 || object.spec.maxReplica <= 10", `at 1:43: object.spec has no field "maxReplica"`},
-		"read by has()":                    {"!has(object.spec.pause)", `object.spec has no field "pause"`},
-		"read as optional":                 {"!object.spec.?pause.orValue(false)", `object.spec has no field "pause"`},
-		"read by its name in quotes":       {"object.spec['pause']", `object.spec has no field "pause"`},
-		"of a metric":                      {"object.spec.metrics.all(m, m.maxAge < 60)", `object.spec.metrics[] has no field "maxAge"; it has behavior, maxAgeSeconds,`},
-		"of one metric":                    {"object.spec.metrics[0].maxAge < 60", `object.spec.metrics[] has no field "maxAge"`},
-		"of a metric's behavior":           {"object.spec.metrics.exists(m, has(m.behavior) && m.behavior.window > 3)", `object.spec.metrics[].behavior has no field "window"`},
-		"by index and value":               {"object.spec.metrics.all(i, m, i >= 0 && m.maxAge < 60)", `object.spec.metrics[] has no field "maxAge"`},
-		"of a schedule":                    {"object.spec.schedules.all(s, s.cron != '')", `object.spec.schedules[] has no field "cron"; it has durationSeconds,`},
-		"of the fallback":                  {"object.spec.fallback.replicas > 1", `object.spec.fallback has no field "replicas"; it has afterSeconds, floorReplicas`},
-		"of the stored object":             {"oldObject == null || oldObject.spec.max > 1", `oldObject.spec has no field "max"`},
-		"of the others":                    {"others.map(o, o.spec.max).sum() < 10", `others[].spec has no field "max"`},
-		"of the others in a loop":          {"others.all(a, others.all(b, a.spec.maxReplicas + b.spec.max < 10))", `others[].spec has no field "max"`},
-		"of the object, outside its spec":  {"object.specs.maxReplicas < 10", `object has no field "specs"; it has apiVersion, kind, metadata, spec`},
-		"of the status":                    {"object.status.targetReplicas < 10", `object has no field "status"`},
-		"of the request":                   {"request.userinfo.username == 'jane'", `request has no field "userinfo"`},
-		"on the second line":               {"true &&\n object.spec.max > 1", `at 2:13: object.spec has no field "max"`},
+		"misspelled":                        {"object.spec.maxReplica <= 10", `at 1:12: object.spec has no field "maxReplica"; it has behavior, claimPolicy, dryRun, fallback, forecast, maxReplicas,`},
+		"where the example does not get to": {"object.spec.minReplicas > 0 || object.spec.maxReplica <= 10", `at 1:43: object.spec has no field "maxReplica"`},
+		"read by has()":                     {"!has(object.spec.pause)", `object.spec has no field "pause"`},
+		"read as optional":                  {"!object.spec.?pause.orValue(false)", `object.spec has no field "pause"`},
+		"read by its name in quotes":        {"object.spec['pause']", `object.spec has no field "pause"`},
+		"of a metric":                       {"object.spec.metrics.all(m, m.maxAge < 60)", `object.spec.metrics[] has no field "maxAge"; it has behavior, maxAgeSeconds,`},
+		"of one metric":                     {"object.spec.metrics[0].maxAge < 60", `object.spec.metrics[] has no field "maxAge"`},
+		"of a metric's behavior":            {"object.spec.metrics.exists(m, has(m.behavior) && m.behavior.window > 3)", `object.spec.metrics[].behavior has no field "window"`},
+		"by index and value":                {"object.spec.metrics.all(i, m, i >= 0 && m.maxAge < 60)", `object.spec.metrics[] has no field "maxAge"`},
+		"of a schedule":                     {"object.spec.schedules.all(s, s.cron != '')", `object.spec.schedules[] has no field "cron"; it has durationSeconds,`},
+		"of the fallback":                   {"object.spec.fallback.replicas > 1", `object.spec.fallback has no field "replicas"; it has afterSeconds, floorReplicas`},
+		"of the stored object":              {"oldObject == null || oldObject.spec.max > 1", `oldObject.spec has no field "max"`},
+		"of the others":                     {"others.map(o, o.spec.max).sum() < 10", `others[].spec has no field "max"`},
+		"of the others in a loop":           {"others.all(a, others.all(b, a.spec.maxReplicas + b.spec.max < 10))", `others[].spec has no field "max"`},
+		"of the object, outside its spec":   {"object.specs.maxReplicas < 10", `object has no field "specs"; it has apiVersion, kind, metadata, spec`},
+		"of the status":                     {"object.status.targetReplicas < 10", `object has no field "status"`},
+		"of the request":                    {"request.userinfo.username == 'jane'", `request has no field "userinfo"`},
+		"on the second line":                {"true &&\n object.spec.max > 1", `at 2:13: object.spec has no field "max"`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := New([]Config{
@@ -86,7 +86,7 @@ func TestAResultOfAnotherTypeStopsTheStart(t *testing.T) {
 	assert.ErrorContains(t, err, "messageExpression: the expression must return a string, not a int")
 }
 
-func TestWhatOnlyTheSampleLacksIsNoMistake(t *testing.T) {
+func TestWhatOnlyTheExampleLacksIsNoMistake(t *testing.T) {
 	for _, expression := range []string{
 		"int(namespaceObject.metadata.annotations['example.com/replica-budget']) > 1",
 		"namespaceObject.metadata.labels.tier == 'gold' && object.metadata.labels['team'] != ''",
@@ -112,7 +112,7 @@ func TestAllRulesTogetherHaveOneDeadline(t *testing.T) {
 		{Name: "b", Action: Warn, Expression: "true", Message: "m"},
 	}, v1alpha1.Defaults{})
 	require.NoError(t, err)
-	in := Input{Object: sample("web"), Request: Request{Operation: "CREATE"}}
+	in := Input{Object: example("web"), Request: Request{Operation: "CREATE"}}
 	errs, warnings := set.Check(t.Context(), in)
 	require.Empty(t, errs)
 	require.Empty(t, warnings)
