@@ -1,4 +1,4 @@
-# The operator's image, for whoever has Docker (BuildKit) or buildah:
+# The operator's image, for Docker (BuildKit) or buildah:
 #
 #   docker build --build-arg VERSION=v0.1.0 --tag autoscale-operator:v0.1.0 .
 #
@@ -9,7 +9,7 @@ ARG GO_VERSION=1.26.7
 
 FROM --platform=$BUILDPLATFORM golang:${GO_VERSION} AS build
 WORKDIR /src
-# The modules are fetched anew only when they change.
+# The modules are downloaded again only when they change.
 COPY go.mod go.sum ./
 RUN --mount=type=cache,target=/go/pkg/mod go mod download
 COPY . .
@@ -26,6 +26,6 @@ LABEL org.opencontainers.image.title=autoscale-operator \
       org.opencontainers.image.version=$VERSION \
       org.opencontainers.image.licenses=Apache-2.0
 COPY --from=build /out/ /
-# A number, as runAsNonRoot cannot be held against a name.
+# A number, because runAsNonRoot cannot verify a name.
 USER 65532:65532
 ENTRYPOINT ["/manager"]

@@ -1,6 +1,7 @@
 package binding
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"net/http"
@@ -10,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/go-logr/logr/funcr"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -18,6 +20,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/log"
 )
 
 var errDiscovery = errors.New("discovery failed")
@@ -27,6 +30,9 @@ type kedaAPI struct {
 	meta.RESTMapper
 	forbidBank, failDiscovery atomic.Bool
 	discoveries               atomic.Int32
+	// version overrides the version in the configuration.
+	version string
+	lastLog atomic.Value
 }
 
 func (a *kedaAPI) RESTMapping(kind schema.GroupKind, versions ...string) (*meta.RESTMapping, error) {
@@ -74,7 +80,7 @@ func (a *kedaAPI) start(t *testing.T) *Managers {
 	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{keda.groupVersionKind().GroupVersion()})
 	mapper.Add(keda.groupVersionKind(), meta.RESTScopeNamespace)
 	mapper.Add(keda.groupVersionKind().GroupVersion().WithKind("ScaledObjectList"), meta.RESTScopeNamespace) // as discovery does
-	a.RESTMapper = mapper
+	a.RESTMapper, keda.Version = mapper, cmp.Or(a.version, keda.Version)
 	config := &rest.Config{Host: server.URL, QPS: -1}
 	live, err := client.New(config, client.Options{Mapper: a})
 	require.NoError(t, err)
@@ -84,9 +90,15 @@ func (a *kedaAPI) start(t *testing.T) *Managers {
 	})
 	require.NoError(t, err)
 	var running sync.WaitGroup
-	running.Go(func() { assert.NoError(t, m.Start(t.Context())) })
+	logger := funcr.New(func(_, line string) { a.lastLog.Store(line) }, funcr.Options{})
+	running.Go(func() { assert.NoError(t, m.Start(log.IntoContext(t.Context(), logger))) })
 	t.Cleanup(running.Wait)
 	return m
+}
+
+func (a *kedaAPI) awaitLog(t *testing.T, pattern string) {
+	t.Helper()
+	require.EventuallyWithT(t, func(t *assert.CollectT) { assert.Regexp(t, pattern, a.lastLog.Load()) }, time.Minute, time.Millisecond)
 }
 
 // awaitCache waits until the ScaledObjects have a cache that is synced, or is not.
@@ -131,8 +143,15 @@ func TestFailingDiscoveryDoesNotMakeAKindAbsent(t *testing.T) {
 	m := api.start(t)
 	require.Eventually(t, func() bool { return api.discoveries.Load() > 2 }, time.Minute, time.Millisecond)
 	require.ErrorIs(t, m.Find(t.Context(), "shop", "web"), errDiscovery)
+	api.awaitLog(t, `cannot be watched.*discovery failed.*scaledobjects.keda.sh`)
 
 	api.failDiscovery.Store(false)
 	awaitCache(t, m, true)
 	assert.ErrorContains(t, m.Find(t.Context(), "shop", "web"), "shop-scaler")
+}
+
+func TestAVersionThatIsNotServedIsLoggedWithTheOneThatIs(t *testing.T) {
+	api := kedaAPI{version: "v2"}
+	api.start(t)
+	api.awaitLog(t, `correct their version.*"configured".*v2.*"served".*v1alpha1`)
 }

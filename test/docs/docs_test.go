@@ -1,4 +1,4 @@
-// Package docs holds the documentation to the code.
+// Package docs checks the documentation against the code.
 package docs
 
 import (
@@ -46,7 +46,6 @@ func TestEveryReasonIsDocumented(t *testing.T) {
 	}
 }
 
-// TestTheAnswersInContributingLeadToTheirCode holds the table of questions to the code.
 func TestTheAnswersInContributingLeadToTheirCode(t *testing.T) {
 	text, err := os.ReadFile(filepath.Join(root, "CONTRIBUTING.md"))
 	require.NoError(t, err)
@@ -59,20 +58,29 @@ func TestTheAnswersInContributingLeadToTheirCode(t *testing.T) {
 	}
 }
 
+func TestTheDocumentedHelmSnippetIsPartOfTheTestedChart(t *testing.T) {
+	page, err := os.ReadFile(filepath.Join(root, "docs", "gitops.md"))
+	require.NoError(t, err)
+	template, err := os.ReadFile(filepath.Join(root, "test/releases/testdata/shop/templates/deployment.yaml"))
+	require.NoError(t, err)
+	snippet := regexp.MustCompile(`(?s)\{\{-.*?end }}`).FindString(string(page))
+	require.NotEmpty(t, snippet)
+	assert.Contains(t, strings.Join(strings.Fields(string(template)), " "), strings.Join(strings.Fields(snippet), " "))
+}
+
 var (
-	code = regexp.MustCompile("`[^`]*`")
-	link = regexp.MustCompile(`\]\(([^)#\s]*)(#[^)\s]*)?\)`)
-	// heading is a section's; what is fenced has none.
-	heading = regexp.MustCompile(`(?m)^#{1,6} (.+)$`)
-	fenced  = regexp.MustCompile("(?ms)^```.*?\n```")
-	unsaid  = regexp.MustCompile(`[^\p{L}\p{N} _-]`)
+	code        = regexp.MustCompile("`[^`]*`")
+	link        = regexp.MustCompile(`\]\(([^)#\s]*)(#[^)\s]*)?\)`)
+	heading     = regexp.MustCompile(`(?m)^#{1,6} (.+)$`)
+	fenced      = regexp.MustCompile("(?ms)^```.*?\n```")
+	punctuation = regexp.MustCompile(`[^\p{L}\p{N} _-]`)
 )
 
 // anchors are the fragments by which the sections of a document are linked to.
 func anchors(text string) map[string]bool {
 	all := map[string]bool{}
 	for _, m := range heading.FindAllStringSubmatch(fenced.ReplaceAllString(text, ""), -1) {
-		all["#"+strings.ReplaceAll(unsaid.ReplaceAllString(strings.ToLower(m[1]), ""), " ", "-")] = true
+		all["#"+strings.ReplaceAll(punctuation.ReplaceAllString(strings.ToLower(m[1]), ""), " ", "-")] = true
 	}
 	return all
 }

@@ -125,7 +125,7 @@ check() {
 	echo "release: $1"
 	if ! "${@:2}" >"$scratch/log" 2>&1; then
 		cat "$scratch/log" >&2
-		echo "release: not so: $1" >&2
+		echo "release: check failed: $1" >&2
 		exit 1
 	fi
 }
@@ -156,10 +156,14 @@ krew() {
 	KREW_ROOT=$scratch/krew KREW_NO_UPGRADE_CHECK=1 "$scratch/kubectl-krew" "$@"
 }
 
+# Builds from the files that .dockerignore leaves. Its patterns mean the same to git.
 dockerfile_builds() {
 	local command
+	mkdir "$scratch/context"
+	git ls-files | grep --invert-match --line-regexp --fixed-strings --file=<(git ls-files --cached --ignored --exclude-from=.dockerignore) |
+		tar --create --files-from=- | tar --extract --directory="$scratch/context"
 	command=$(sed -n 's/^ *make program/&/p' Dockerfile)
-	TARGETOS=linux TARGETARCH=amd64 VERSION=$version sh -ec "${command/\/out/"$scratch"/docker}"
+	(cd "$scratch/context" && TARGETOS=linux TARGETARCH=amd64 VERSION=$version sh -ec "${command/\/out/"$scratch"/docker}")
 	cmp "$scratch/docker/manager" "$1"
 }
 
