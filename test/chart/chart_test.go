@@ -232,7 +232,7 @@ func TestPodsAreRestricted(t *testing.T) {
 		assert.Equal(t, "/healthz", c.LivenessProbe.HTTPGet.Path)
 		assert.Equal(t, "/readyz", c.ReadinessProbe.HTTPGet.Path)
 		assert.Equal(t, corev1.TerminationMessageFallbackToLogsOnError, c.TerminationMessagePolicy)
-		assert.NotEmpty(t, c.Resources.Requests.Memory())
-		assert.NotEmpty(t, c.Resources.Limits.Memory())
+		assert.Positive(t, c.Resources.Requests.Memory().Value())
+		assert.Positive(t, c.Resources.Limits.Memory().Value())
 	})
 }

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -135,6 +136,8 @@ func get(value any, path []string) any {
 func TestEveryValueReachesATemplate(t *testing.T) {
 	root := readSchema(t)
 	defaults := readValues(t, filepath.Join(chartDir, "values.yaml"))
+	// The generated path secret and certificates (PEM in base64) differ in each rendering.
+	generated := regexp.MustCompile(`/[a-z0-9]{50}/|LS0tLS1CRUdJTi[\w+/=]{200,}`)
 	// render returns all manifests, or the chart's error message.
 	render := func(t *testing.T, values any) string {
 		t.Helper()
@@ -144,7 +147,7 @@ func TestEveryValueReachesATemplate(t *testing.T) {
 			require.ErrorContains(t, err, "execution error at", "unexpected template error")
 			return "refused: " + err.Error()
 		}
-		return fmt.Sprint(files)
+		return generated.ReplaceAllString(fmt.Sprint(files), "")
 	}
 	for set, values := range valueSets(t) {
 		small := any(values)
@@ -153,6 +156,7 @@ func TestEveryValueReachesATemplate(t *testing.T) {
 		}
 		before := render(t, small)
 		require.NotContains(t, before, "refused: ")
+		require.Equal(t, before, render(t, small), "output that changes by itself would hide an unused value")
 		for _, leaf := range leaves(values, nil) {
 			t.Run(set+" "+strings.Join(leaf, "."), func(t *testing.T) {
 				t.Parallel()
