@@ -11,7 +11,6 @@ import (
 )
 
 var (
-	web                       = types.NamespacedName{Namespace: "race", Name: "web"}
 	uidA, uidB, deploymentUID = types.UID("a-uid"), types.UID("b-uid"), types.UID("web-uid")
 )
 
@@ -46,7 +45,7 @@ func aThenB() *target {
 }
 
 // listsHPAs fakes an HPA list before each confirmation.
-func listsHPAs(_ string, by int64) (span, bool) {
+func listsHPAs(by int64) (span, bool) {
 	if by > 165 {
 		return span{156, 158}, true
 	}
@@ -54,7 +53,7 @@ func listsHPAs(_ string, by int64) (span, bool) {
 }
 
 func TestASoundRecordHasNoProblems(t *testing.T) {
-	v := checkRecord(web, aThenB(), listsHPAs)
+	v := checkRecord(aThenB(), listsHPAs)
 	v.checkReleased(aThenB())
 	assert.Empty(t, v.problems)
 	assert.Empty(t, v.late)
@@ -96,9 +95,9 @@ func TestEachKindOfProblemIsFound(t *testing.T) {
 			tc.mutate(record)
 			listed := listsHPAs
 			if strings.Contains(tc.want, "live HPA list") {
-				listed = func(string, int64) (span, bool) { return span{}, false }
+				listed = func(int64) (span, bool) { return span{}, false }
 			}
-			v := checkRecord(web, record, listed)
+			v := checkRecord(record, listed)
 			v.checkReleased(record)
 			require.NotEmpty(t, v.problems)
 			assert.Contains(t, strings.Join(v.problems, "\n"), tc.want)
@@ -120,7 +119,7 @@ func TestAWriteThatWasUnderWayAtATakeOverIsTold(t *testing.T) {
 	record.bindings[1].revision = 3
 	record.bindings[0].revision = 2
 	record.bindings[3].revision = 6
-	v := checkRecord(web, record, listsHPAs)
+	v := checkRecord(record, listsHPAs)
 	assert.Empty(t, v.problems)
 	require.Len(t, v.late, 1)
 	assert.Contains(t, v.late[0], `for "a" of epoch 1`)

@@ -29,13 +29,13 @@ func (v *checkResult) problem(format string, args ...any) {
 }
 
 // checkRecord checks the invariants of a complete record and builds its history.
-func checkRecord(key types.NamespacedName, t *target, lastHPAList func(namespace string, by int64) (span, bool)) checkResult {
+func checkRecord(t *target, lastHPAList func(by int64) (span, bool)) checkResult {
 	var v checkResult
 	v.checkEpochs(t)
 	v.history = slices.Concat(clientHistory(t), bindHistory(t))
 	writes := v.attributeWrites(t)
 	v.checkFencing(t, writes)
-	v.checkOtherManagers(key, t, writes, lastHPAList)
+	v.checkOtherManagers(t, writes, lastHPAList)
 	v.writes = len(writes)
 	return v
 }
@@ -153,7 +153,7 @@ func bindingAtRevision(t *target, revision uint64) bindingEvent {
 
 // checkOtherManagers verifies that an epoch's first write follows a live HPA list, that writes stop
 // within hpaCacheLag of an HPA's creation, and that quiet spans contain no writes.
-func (v *checkResult) checkOtherManagers(key types.NamespacedName, t *target, writes []attributedWrite, lastHPAList func(string, int64) (span, bool)) {
+func (v *checkResult) checkOtherManagers(t *target, writes []attributedWrite, lastHPAList func(int64) (span, bool)) {
 	begun := map[int64]bool{}
 	for _, w := range writes {
 		for _, q := range t.quiet {
@@ -168,7 +168,7 @@ func (v *checkResult) checkOtherManagers(key types.NamespacedName, t *target, wr
 			continue
 		}
 		begun[w.read.epoch] = true
-		listed, ok := lastHPAList(key.Namespace, w.call)
+		listed, ok := lastHPAList(w.call)
 		if !ok {
 			v.problem("revision %d: the first write for %q without a live HPA list", w.revision, w.author.label)
 			continue

@@ -150,7 +150,7 @@ func (r *run) round(parent context.Context, scenario, number int, namespace stri
 
 func (r *run) checkTarget(o *round, key types.NamespacedName, failure error) bool {
 	record := r.recorder.untrack(key)
-	v := checkRecord(key, record, r.recorder.lastHPAList)
+	v := checkRecord(record, record.lastHPAList)
 	result, m, info := linearizable(v.history)
 	if failure == nil {
 		v.checkReleased(record)

@@ -93,6 +93,8 @@ type target struct {
 	candidates  []*candidate
 	// quiet lists the spans in which no scale write is allowed.
 	quiet []span
+	// hpaLists are the successful live lists of the namespace's HPAs.
+	hpaLists []span
 }
 
 // recorder collects what clients, proxies and watches see. It is safe for
@@ -102,8 +104,6 @@ type recorder struct {
 
 	mu      sync.Mutex
 	targets map[types.NamespacedName]*target
-	// hpaLists are the live lists of HPAs that succeeded, by namespace.
-	hpaLists map[string][]span
 	// autoscalers holds the last observed version of each AutoScaler.
 	autoscalers map[types.NamespacedName]*v1alpha1.AutoScaler
 	// stored counts the scale writes that the watch saw, by Deployment.
@@ -114,7 +114,7 @@ type recorder struct {
 
 func newRecorder() *recorder {
 	return &recorder{
-		begin: time.Now(), targets: map[types.NamespacedName]*target{}, hpaLists: map[string][]span{},
+		begin: time.Now(), targets: map[types.NamespacedName]*target{},
 		autoscalers: map[types.NamespacedName]*v1alpha1.AutoScaler{}, stored: map[types.NamespacedName]int{},
 		changed: make(chan struct{}),
 	}
@@ -179,15 +179,17 @@ func (r *recorder) observeScaleRead(key types.NamespacedName) {
 func (r *recorder) observeHPAList(namespace string, s span) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.hpaLists[namespace] = append(r.hpaLists[namespace], s)
+	for key, t := range r.targets {
+		if key.Namespace == namespace {
+			t.hpaLists = append(t.hpaLists, s)
+		}
+	}
 }
 
-// lastHPAList returns the namespace's latest live HPA list that completed by the given time.
-func (r *recorder) lastHPAList(namespace string, by int64) (span, bool) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
+// lastHPAList returns the round's latest live HPA list that completed by the given time.
+func (t *target) lastHPAList(by int64) (span, bool) {
 	var last span
-	for _, s := range r.hpaLists[namespace] {
+	for _, s := range t.hpaLists {
 		if s.ret <= by && s.ret > last.ret {
 			last = s
 		}
