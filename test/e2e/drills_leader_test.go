@@ -44,10 +44,12 @@ func (w *testEnv) leaderFailover(from int32, flags ...string) {
 	// The last poll that saw the high load was up to one interval before the drop. Allow one more second
 	// for observation delay.
 	assert.GreaterOrEqual(w, first.seen.Sub(dropped), window-(drillPoll+1)*time.Second, "scaled down before the window ended")
-	assert.True(w, first.from-first.to == 1 || first.seen.Sub(killed) >= window-time.Second,
-		"a new leader may remove at most one replica in its first window: %+v", first)
 	assert.Less(w, first.seen.Sub(takeover), window+3*drillPoll*time.Second, "failover must delay the scale-down by at most one window")
 	w.waitForReplicas(shop, service, 4, 2*timeout)
+	for _, change := range w.recorder.since(shop, service, dropped) {
+		assert.True(w, first.from-change.to == 1 || change.seen.Sub(killed) >= window-time.Second,
+			"a new leader may remove at most one replica in its first window: %+v", change)
+	}
 	w.waitForOperator()
 	w.report("- %s, %.0f s into a window of %s: another one leads after %.1f s; the first scale-down (%d → %d) comes %.0f s after the load had dropped, %.0f s after the change.",
 		baseName(w.Name()), killed.Sub(dropped).Seconds(), window, takeover.Sub(killed).Seconds(),

@@ -132,7 +132,7 @@ func (w *testEnv) operatorRollout() {
 		for i := range before {
 			err := w.client.Get(ctx, client.ObjectKeyFromObject(&before[i]), &corev1.Pod{})
 			if client.IgnoreNotFound(err) != nil || err == nil {
-				return fmt.Errorf("%s still exists: %w", before[i].Name, err)
+				return errors.Join(err, fmt.Errorf("%s still exists", before[i].Name))
 			}
 		}
 		return nil

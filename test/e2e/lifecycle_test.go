@@ -18,7 +18,6 @@ import (
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -141,22 +140,15 @@ func (w *testEnv) expectUnchanged(s snapshot) {
 	assert.Equal(w, s.pods, w.restarts(namespace, name))
 }
 
-// waitForActiveLeader waits for a new lease renewal and for the service to be managed.
-func (w *testEnv) waitForActiveLeader() {
+// expectScaling has a new Deployment scaled, because the service's status may be the last operator's.
+func (w *testEnv) expectScaling() {
 	w.Helper()
-	since := time.Now()
-	w.eventually("an operator to lead", timeout, func(ctx context.Context) error {
-		leases, err := w.clientset.CoordinationV1().Leases(systemNamespace).List(ctx, metav1.ListOptions{})
-		if err != nil {
-			return err
-		}
-		for i := range leases.Items {
-			if renewed := leases.Items[i].Spec.RenewTime; renewed != nil && renewed.After(since) {
-				return nil
-			}
-		}
-		return errors.New("no lease was renewed")
-	})
+	name := "probe-" + shortHash(time.Now().String())
+	d := deployment(shop, name, 1)
+	a := builders.MakeAutoScaler(shop, name).Target(name).Bounds(2, 2).Metric("items", "items", "100").Obj()
+	w.create(d, a)
+	w.waitForReplicas(shop, name, 2, 2*timeout)
+	w.remove(a, d)
 	w.waitForCondition(shop, service, v1alpha1.ConditionReady, v1alpha1.ReasonManaging)
 }
 
@@ -212,7 +204,7 @@ func (w *testEnv) expectVersion(tag string) {
 		assert.Zero(w, pods[i].Status.ContainerStatuses[0].RestartCount)
 	}
 	w.helmTest()
-	w.waitForActiveLeader()
+	w.expectScaling()
 }
 
 // previousChart returns a copy of the chart as an older version: its AutoScalers have no
