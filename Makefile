@@ -155,7 +155,7 @@ bench-guard: ## Measure what the guard adds to writes, with up to 10,000 held De
 bench-attack: ## Measure the decision lag of other namespaces while one floods the work queue.
 	@$(GO) test -tags=perf -timeout=30m -count=1 -v -run TestAnAttackByEventsDelaysNobodyElse ./test/perf
 bench-fleet: ## Measure what 10,000 AutoScalers cost, steady and with a tenth on an endpoint that hangs. FLEET=10000, FLEET_POLLS=12.
-	@FLEET=$(FLEET) FLEET_POLLS=$(FLEET_POLLS) $(GO) test -tags=perf -timeout=90m -count=1 -v -run TestFleet ./test/perf
+	@FLEET=$(FLEET) FLEET_POLLS=$(FLEET_POLLS) $(GO) test -tags=perf -timeout=90m -count=1 -v -run 'TestFleet|TestTheQuantile' ./test/perf
 
 .PHONY: scoreboard
 scoreboard: ## Compare the policy, with and without a forecast, with Kubernetes' HPA, and write docs/scoreboard.md. TRACES=folder plays recorded loads.

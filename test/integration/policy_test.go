@@ -147,7 +147,10 @@ func TestFC16_ADemandOfZeroStaysAtTheMinimumAndWritesNothing(t *testing.T) {
 	h.manage(15, h.autoscaler().Bounds(15, 60))
 	h.metrics.Value(0)
 	h.requireCondition(h.pollFor(time.Minute), v1alpha1.ConditionScalingLimited, metav1.ConditionTrue, scaling.RuleAtMinReplicas)
+	settled := h.statusWrites.Load()
+	h.pollFor(10 * time.Minute)
 	assert.Zero(t, h.scaleWrites.Load())
+	assert.Equal(t, settled, h.statusWrites.Load())
 }
 
 func TestFC11_AnEnormousLoadScalesToTheMaximumAndNotToTheMinimum(t *testing.T) {
@@ -253,7 +256,7 @@ func TestAScheduleIsInForceInTimeAndGoesAfterIt(t *testing.T) {
 		after    int32
 	}{
 		"a floor":  {v1alpha1.Schedule{MinReplicas: new(int32(6))}, 200, 6, 2},
-		"a cap":    {v1alpha1.Schedule{MaxReplicas: new(int32(15))}, 200, 2, 2},
+		"a cap":    {v1alpha1.Schedule{MaxReplicas: new(int32(5))}, 900, 5, 9},
 		"a freeze": {v1alpha1.Schedule{Freeze: v1alpha1.FreezeAll}, 900, 2, 9},
 	} {
 		t.Run(name, func(t *testing.T) {

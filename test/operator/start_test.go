@@ -45,6 +45,7 @@ func awaitExit(t *testing.T, o *env.Replica) string {
 	case <-time.After(waitTimeout):
 		require.Fail(t, "the operator did not exit")
 	}
+	require.ErrorContains(t, o.Err(), "exit status 1")
 	lines := strings.Split(strings.TrimSpace(o.Log()), "\n")
 	last := lines[len(lines)-1]
 	assert.True(t, strings.HasPrefix(last, "autoscale-operator: "), last)
