@@ -61,7 +61,7 @@ func TestTheAnswersInContributingLeadToTheirCode(t *testing.T) {
 func TestTheDocumentedHelmSnippetIsPartOfTheTestedChart(t *testing.T) {
 	page, err := os.ReadFile(filepath.Join(root, "docs", "gitops.md"))
 	require.NoError(t, err)
-	template, err := os.ReadFile(filepath.Join(root, "test/releases/testdata/shop/templates/deployment.yaml"))
+	template, err := os.ReadFile(filepath.Join(root, "test", "releases", "testdata", "shop", "templates", "deployment.yaml"))
 	require.NoError(t, err)
 	snippet := regexp.MustCompile(`(?s)\{\{-.*?end }}`).FindString(string(page))
 	require.NotEmpty(t, snippet)
