@@ -30,6 +30,8 @@ type target struct {
 	uid             types.UID // empty until the Deployment was found
 	created         time.Time
 	replicas, ready int32
+	// selector selects the Deployment's pods.
+	selector *metav1.LabelSelector
 	// scaledByUs: the last change of the replica count was a /scale write of ours.
 	scaledByUs bool
 	// unowned: no field manager owns the replica count.
@@ -65,7 +67,7 @@ func (r *Reconciler) findTarget(ctx context.Context, e *evaluation) (bool, error
 		}
 		e.state.baseline, e.state.contention = nil, nil
 	}
-	t.uid, t.created = d.UID, d.CreationTimestamp.Time
+	t.uid, t.created, t.selector = d.UID, d.CreationTimestamp.Time, d.Spec.Selector
 	t.replicas, t.ready = replicas(&d), d.Status.ReadyReplicas
 	managers := binding.ReplicaManagers(&d)
 	t.scaledByUs, t.unowned = scaledByUs(&d), len(managers) == 0
