@@ -25,6 +25,10 @@ const (
 	RuleScaleDownStabilized = "ScaleDownStabilized"
 	// RuleScaleDownIntervalLimited means: the last scale-down is too recent.
 	RuleScaleDownIntervalLimited = "ScaleDownIntervalLimited"
+	// RuleScaleUpDisabled means: the behavior allows no scale-up.
+	RuleScaleUpDisabled = "ScaleUpDisabled"
+	// RuleScaleDownDisabled means: the behavior allows no scale-down.
+	RuleScaleDownDisabled = "ScaleDownDisabled"
 	// RuleSomeMetricsInvalid means: a metric is not fully valid, so nothing is removed.
 	RuleSomeMetricsInvalid = "SomeMetricsInvalid"
 	// RuleAllMetricsInvalid means: no metric can be used, so nothing changes.

@@ -8,18 +8,24 @@ const noise = 1e-9
 
 // demand is what one metric asks for, before the windows and the steps.
 func (p *Policy) demand(i int, o *Observation, m *Memory) MetricTrace {
-	if i >= len(o.Samples) {
-		return MetricTrace{}
+	metric, sample := &p.Metrics[i], &Sample{Validity: Valid}
+	if metric.Semantics != NoLoad {
+		if i >= len(o.Samples) {
+			return MetricTrace{}
+		}
+		sample = &o.Samples[i]
 	}
-	metric, sample := &p.Metrics[i], &o.Samples[i]
 	t := MetricTrace{Reason: sample.Reason}
-	if t.Validity = sample.trusted(metric.Semantics); t.Validity == Invalid {
+	if t.Validity = sample.trusted(metric); t.Validity == Invalid {
 		if sample.Validity != Invalid {
 			t.Reason = ReasonInvalidValue
 		}
 		return t
 	}
 	needed := metric.needed(sample)
+	if pods := sample.Pods; pods != nil {
+		needed = metric.podNeed(pods, o.Current, m.start(o.Current, o.Now, pods.age(o.Now)))
+	}
 	t.Raw = rawDemand(needed)
 	t.Tolerated, t.Rule = metric.Behavior.tolerate(t.Raw, needed, o.Current, m.Windows[i].unmet(o.Current))
 	if bounded := p.clamp(t.Tolerated); bounded != t.Tolerated {
@@ -33,7 +39,11 @@ func (p *Policy) demand(i int, o *Observation, m *Memory) MetricTrace {
 // trusted returns the sample's validity after a check of its numbers. The
 // sampler has checked them already; one that would poison the arithmetic is
 // refused here once more.
-func (s *Sample) trusted(of Semantics) Validity {
+func (s *Sample) trusted(metric *Metric) Validity {
+	of := metric.Semantics
+	if s.Pods != nil && (metric.PerPod == nil || !s.Pods.isValid()) {
+		return Invalid
+	}
 	if !isLoad(s.Value) || of == Backlog && !isLoad(s.ArrivalRate) || of == PerReplicaAverage && s.Replicas <= 0 || s.Validity > Valid {
 		return Invalid
 	}
@@ -52,13 +62,25 @@ func isLoad(f float64) bool { return f >= 0 && !math.IsInf(f, 1) }
 // As in an HPA, missing replicas add no load, unless the count would fall: then each bears
 // the target, up to the count that is there.
 //
+// An average without pods is max(replicas, ratio * min(ready, replicas)) above the target, and
+// ratio * replicas below it. Pods that are not ready have not lowered it yet, so multiplying it
+// by them would compound every scale-up.
+//
+// For a sample of pods it is only what they prove; podNeed has the whole rule.
+//
 // It can be infinite, but not NaN: every number in it is finite, and neither target
 // nor clearance is 0.
 func (m *Metric) needed(s *Sample) float64 {
+	if s.Pods != nil && m.PerPod != nil {
+		return m.provenNeed(s.Pods)
+	}
 	load := s.Value
 	switch m.Semantics {
-	case Total:
+	case Total, NoLoad:
 	case PerReplicaAverage:
+		if s.WithoutPods && load > m.TargetPerReplica {
+			return max(float64(s.Replicas), load*float64(min(s.Ready, s.Replicas))/m.TargetPerReplica)
+		}
 		load *= float64(s.Replicas)
 	case Backlog:
 		load = s.ArrivalRate + load/m.Clearance.Seconds()

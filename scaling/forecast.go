@@ -100,7 +100,7 @@ func (p *Policy) withForecast(o *Observation, m Memory) (Decision, Memory) {
 	m.Reactive = &Reactive{Replicas: d.Replicas, From: o.Current, Scales: own.Scales, LastDown: own.LastDown}
 	for i := range p.Metrics {
 		metric, t, w := &p.Metrics[i], &d.Metrics[i], &m.Windows[i]
-		if t.Validity != Valid || i >= len(o.Forecasts) {
+		if t.Validity != Valid || i >= len(o.Forecasts) || i >= len(o.Samples) {
 			continue
 		}
 		w.Forecast = w.Forecast.add(o.Now, forecastWindow, metric.Forecast(o.Samples[i], o.Forecasts[i]), higher)

@@ -12,31 +12,45 @@ import "time"
 //	      limited = max(stabilized, min(start - step))   after that
 //
 // A step is a number of replicas, or a share of start rounded up. An evaluation that comes
-// early adds none. The result lies between current and the demand.
+// early adds none. The result lies between current and the demand. SelectMin uses the smallest
+// change instead of the largest, and SelectDisabled none.
 func (b *Behavior) limit(stabilized, current int32, now time.Time, m *Memory) (int32, string) {
 	switch {
+	case stabilized > current && b.SelectUp == SelectDisabled:
+		return current, RuleScaleUpDisabled
 	case stabilized > current && len(b.Up) > 0:
-		ceiling := int64(current)
-		for _, s := range b.Up {
-			start := m.start(current, now, s.Period)
-			ceiling = max(ceiling, start+s.of(start))
-		}
-		if int64(stabilized) > ceiling {
+		if ceiling := int64(current) + m.allowance(b.Up, b.SelectUp, +1, current, now); int64(stabilized) > ceiling {
 			return int32(ceiling), RuleScaleUpStepLimited //nolint:gosec // below stabilized, an int32
 		}
+	case stabilized < current && b.SelectDown == SelectDisabled:
+		return current, RuleScaleDownDisabled
 	case stabilized < current && now.Sub(m.LastDown) < b.DownMinInterval:
 		return current, RuleScaleDownIntervalLimited
 	case stabilized < current && len(b.Down) > 0:
-		floor := int64(current)
-		for _, s := range b.Down {
-			start := m.start(current, now, s.Period)
-			floor = min(floor, start-s.of(start))
-		}
-		if int64(stabilized) < floor {
+		if floor := int64(current) - m.allowance(b.Down, b.SelectDown, -1, current, now); int64(stabilized) < floor {
 			return int32(floor), RuleScaleDownStepLimited //nolint:gosec // above stabilized, an int32
 		}
 	}
 	return stabilized, ""
+}
+
+// allowance returns by how many replicas the steps let the count move now, in the direction +1 or -1.
+func (m *Memory) allowance(steps []Step, selected Select, direction int64, current int32, now time.Time) int64 {
+	var allowed int64
+	for i, s := range steps {
+		start := m.start(current, now, s.Period)
+		used := direction * (int64(current) - start)
+		left := max(0, s.of(start)-used)
+		switch {
+		case i == 0:
+			allowed = left
+		case selected == SelectMin:
+			allowed = min(allowed, left)
+		default:
+			allowed = max(allowed, left)
+		}
+	}
+	return allowed
 }
 
 // of returns the size of a step from a replica count.

@@ -27,6 +27,21 @@ const (
 	PerReplicaAverage
 	// Backlog is the number of items that wait, beside the rate at which more arrive.
 	Backlog
+	// NoLoad is a metric that needs no sample and asks for no replicas. With it the count follows
+	// the minimum, by the metric's windows and steps.
+	NoLoad
+)
+
+// Select chooses among the steps of one direction.
+type Select uint8
+
+const (
+	// SelectMax uses the step that allows the largest change.
+	SelectMax Select = iota
+	// SelectMin uses the step that allows the smallest change.
+	SelectMin
+	// SelectDisabled allows no change.
+	SelectDisabled
 )
 
 // Step is a change of the replica count that is allowed within any period of a length, as
@@ -40,9 +55,10 @@ type Step struct {
 
 // Behavior limits how fast one metric may move the replica count.
 type Behavior struct {
-	// Up and Down are the steps that may be added and removed. The one that allows the most
-	// counts. Without any there is no limit.
+	// Up and Down are the steps that may be added and removed. Without any there is no limit.
 	Up, Down []Step
+	// SelectUp and SelectDown choose among them.
+	SelectUp, SelectDown Select
 	// UpStabilization is the length of the window whose lowest demand is the
 	// ceiling of a scale-up: 0 (no window) to MaxUpStabilization.
 	UpStabilization time.Duration
@@ -73,7 +89,9 @@ type Metric struct {
 	// Clearance is the time in which a Backlog should be worked off. Only a Backlog
 	// uses it, and needs it.
 	Clearance time.Duration
-	Behavior  Behavior
+	// PerPod is set for a Total whose samples may have a value for each pod.
+	PerPod   *PodMetric
+	Behavior Behavior
 }
 
 // Freeze forbids moves for a time, such as during maintenance.
@@ -148,7 +166,16 @@ type Sample struct {
 	Replicas int32
 	// Missing is the number of replicas that are in no average because their metrics are
 	// missing.
-	Missing  int32
+	Missing int32
+	// WithoutPods marks a PerReplicaAverage that is not known to be an average over pods, such as a
+	// latency. Replicas is then the count that was asked for, and Ready how many were ready.
+	WithoutPods bool
+	Ready       int32
+	// Usage is what a source has measured of each pod. Decide does not use it: [PodMetric.Measure]
+	// turns it into Pods.
+	Usage *Usage
+	// Pods replaces Value for a metric with PerPod.
+	Pods     *PodLoad
 	Validity Validity
 	// At is when the sample arrived.
 	At time.Time
@@ -195,11 +222,12 @@ func (p *Policy) IsValid() bool {
 
 func (m *Metric) valid() bool {
 	return m.TargetPerReplica > 0 && !math.IsInf(m.TargetPerReplica, 0) &&
-		m.Semantics <= Backlog && (m.Semantics != Backlog || m.Clearance > 0) && m.Behavior.valid()
+		m.Semantics <= NoLoad && (m.Semantics != Backlog || m.Clearance > 0) && m.Behavior.valid()
 }
 
 func (b *Behavior) valid() bool {
-	return b.DownMinInterval >= 0 && !slices.ContainsFunc(b.Up, Step.invalid) && !slices.ContainsFunc(b.Down, Step.invalid) &&
+	return b.DownMinInterval >= 0 && b.SelectUp <= SelectDisabled && b.SelectDown <= SelectDisabled &&
+		!slices.ContainsFunc(b.Up, Step.invalid) && !slices.ContainsFunc(b.Down, Step.invalid) &&
 		within(b.UpStabilization, MaxUpStabilization) && within(b.DownStabilization, MaxDownStabilization) &&
 		isShare(b.ToleranceUp) && isShare(b.ToleranceDown)
 }

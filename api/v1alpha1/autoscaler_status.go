@@ -20,6 +20,10 @@ type AutoScalerStatus struct {
 	// readyReplicas is the Deployment's status.readyReplicas.
 	// +optional
 	ReadyReplicas *int32 `json:"readyReplicas,omitempty"`
+	// load is each metric's value and target at the last decision, for example "57%/60%". While
+	// the replica count stays the same, it is updated at most every 5 minutes.
+	// +optional
+	Load string `json:"load,omitempty"`
 	// recommendedReplicas is what the metrics demand, without any limit. It can be above
 	// maxReplicas.
 	// +optional
@@ -55,7 +59,8 @@ type AutoScalerStatus struct {
 	// +optional
 	Forecast *ForecastStatus `json:"forecast,omitempty"`
 	// conditions are Ready, Bound, TargetAvailable, MetricsAvailable, AbleToScale and
-	// ScalingLimited, and with a forecast ForecastUseful. docs/conditions.md has their reasons.
+	// ScalingLimited; ScalingEffective with a metric of pods or an average; and ForecastUseful
+	// with a forecast. docs/conditions.md explains their reasons.
 	// +listType=map
 	// +listMapKey=type
 	// +optional
@@ -133,6 +138,18 @@ type MetricTrace struct {
 	// reason for a validity other than Valid.
 	// +optional
 	Reason string `json:"reason,omitempty"`
+	// value is the load per replica, for example "57%" or "120m". It is empty if the sample is invalid.
+	// +optional
+	Value string `json:"value,omitempty"`
+	// target is what value is compared with.
+	// +optional
+	Target string `json:"target,omitempty"`
+	// sampleTime is when the sample arrived.
+	// +optional
+	SampleTime *metav1.Time `json:"sampleTime,omitempty"`
+	// pods tells which pods were measured, for a metric that has a value per pod.
+	// +optional
+	Pods *PodsTrace `json:"pods,omitempty"`
 	// raw is the number of replicas that the sample needs.
 	Raw int32 `json:"raw"`
 	// tolerated is raw, or current if that is within the tolerance.
@@ -150,4 +167,26 @@ type MetricTrace struct {
 	// rule that changed the value last.
 	// +optional
 	Rule string `json:"rule,omitempty"`
+}
+
+// PodsTrace tells which pods a metric was measured on.
+type PodsTrace struct {
+	// measured is the number of pods whose usage counted.
+	Measured int32 `json:"measured"`
+	// skipped are the other pods, by reason.
+	// +listType=atomic
+	// +optional
+	Skipped []SkippedPods `json:"skipped,omitempty"`
+}
+
+// SkippedPods are pods whose usage did not count for the same reason.
+type SkippedPods struct {
+	// reason is Terminating, Pending, NeverReady, NoContainer, NoRequest, NoSample, StaleSample or WarmingUp.
+	Reason string `json:"reason"`
+	// count is the number of these pods.
+	Count int32 `json:"count"`
+	// names are those of the first three.
+	// +listType=atomic
+	// +optional
+	Names []string `json:"names,omitempty"`
 }

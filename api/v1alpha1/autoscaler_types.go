@@ -14,12 +14,16 @@ const (
 	DefaultScaleDownStabilizationSeconds = 300
 	// DefaultTolerance is the same as an HPA's.
 	DefaultTolerance = "0.1"
+	// DefaultMinReplicas is the same as an HPA's.
+	DefaultMinReplicas = 1
+	// DefaultPodWarmupSeconds is the same as the HPA controller's CPU initialization period.
+	DefaultPodWarmupSeconds = 300
 )
 
 // MaxReplicasCeiling is the schema's maximum for maxReplicas. The operator's configuration has a lower one.
 const MaxReplicasCeiling = 100000
 
-// AutoScaler scales a Deployment of its namespace by Prometheus metrics.
+// AutoScaler scales a Deployment of its namespace by CPU, memory or other metrics, and by schedules.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -32,6 +36,7 @@ const MaxReplicasCeiling = 100000
 // +kubebuilder:printcolumn:name="Ready",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].status`
 // +kubebuilder:printcolumn:name="Reason",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].reason`
 // +kubebuilder:printcolumn:name="Limited",type=string,JSONPath=`.status.conditions[?(@.type=="ScalingLimited")].reason`
+// +kubebuilder:printcolumn:name="Load",type=string,JSONPath=`.status.load`
 // +kubebuilder:printcolumn:name="Desired",type=integer,JSONPath=`.status.desiredReplicas`,priority=1
 // +kubebuilder:printcolumn:name="Shadow",type=integer,JSONPath=`.status.shadow.replicas`,priority=1
 // +kubebuilder:printcolumn:name="Min-Now",type=integer,JSONPath=`.status.lastDecision.minReplicas`,priority=1
@@ -67,6 +72,7 @@ type AutoScalerList struct {
 //
 // +kubebuilder:validation:XValidation:rule="self.maxReplicas >= self.minReplicas",message="maxReplicas must be at least minReplicas",fieldPath=".maxReplicas"
 // +kubebuilder:validation:XValidation:rule="!has(self.fallback) || self.fallback.floorReplicas <= self.maxReplicas",message="floorReplicas must be at most maxReplicas",fieldPath=".fallback.floorReplicas"
+// +kubebuilder:validation:XValidation:rule="has(self.metrics) && size(self.metrics) > 0 || has(self.schedules) && size(self.schedules) > 0",message="add at least one metric, or a schedule to scale by time alone",fieldPath=".metrics"
 type AutoScalerSpec struct {
 	// targetRef is the apps/v1 Deployment to scale, in the same namespace.
 	// +required
@@ -76,7 +82,8 @@ type AutoScalerSpec struct {
 	// by hand stays at 0.
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=100000
-	// +required
+	// +kubebuilder:default=1
+	// +optional
 	MinReplicas int32 `json:"minReplicas"`
 
 	// maxReplicas is the highest replica count. The operator's configuration limits it
@@ -121,13 +128,20 @@ type AutoScalerSpec struct {
 	// +optional
 	ClaimPolicy ClaimPolicy `json:"claimPolicy,omitempty"`
 
-	// metrics to scale by. The highest recommendation is used.
-	// +kubebuilder:validation:MinItems=1
+	// metrics to scale by. The highest recommendation is used. Without metrics, the replica count
+	// is the minimum that the schedules set.
 	// +kubebuilder:validation:MaxItems=10
 	// +listType=map
 	// +listMapKey=name
-	// +required
-	Metrics []MetricSpec `json:"metrics"`
+	// +optional
+	Metrics []MetricSpec `json:"metrics,omitempty"`
+
+	// podWarmupSeconds is how long a pod may take to start, 0 to 3600. During that time its usage
+	// counts only while it is Ready, and only from samples taken after it became Ready. Default: 300.
+	// +kubebuilder:validation:Minimum=0
+	// +kubebuilder:validation:Maximum=3600
+	// +optional
+	PodWarmupSeconds *int32 `json:"podWarmupSeconds,omitempty"`
 
 	// behavior limits how fast the replica count changes. A metric can have its own.
 	// +optional
@@ -177,62 +191,14 @@ type TargetReference struct {
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
 	// +required
 	Name string `json:"name"`
-}
 
-// MetricType is the kind of a metric source.
-//
-// +kubebuilder:validation:Enum=Prometheus
-type MetricType string
-
-// MetricTypePrometheus is a query to a Prometheus endpoint of the operator's configuration.
-const MetricTypePrometheus MetricType = "Prometheus"
-
-// MetricSpec is a metric to scale by.
-type MetricSpec struct {
-	// name of the metric, unique in this AutoScaler.
-	// +kubebuilder:validation:MinLength=1
-	// +kubebuilder:validation:MaxLength=63
-	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
-	// +required
-	Name string `json:"name"`
-
-	// type of the source.
-	// +required
-	Type MetricType `json:"type"`
-
-	// metricProfileRef is the name of the MetricProfile with the query. It must allow this
-	// namespace.
-	// +kubebuilder:validation:MinLength=1
-	// +kubebuilder:validation:MaxLength=253
-	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
-	// +required
-	MetricProfileRef string `json:"metricProfileRef"`
-
-	// targetPerReplica is the load that one ready replica can serve, in the unit of the
-	// profile's query. A decimal string above 0, as "100" or "0.5"; a trailing m divides by
-	// 1000 ("100m" is 0.1).
-	// +kubebuilder:validation:MaxLength=20
-	// +kubebuilder:validation:Pattern=`^(0|[1-9][0-9]{0,11})(\.[0-9]{1,6})?m?$`
-	// +kubebuilder:validation:XValidation:rule="self.matches('^(0|[1-9][0-9]{0,11})([.][0-9]{1,6})?m?$') && self.matches('[1-9]')",message="must be a decimal number above 0 with at most 12 digits before and 6 after the point, as \"100\" or \"0.5\"; a trailing m divides by 1000, so \"100m\" is 0.1"
-	// +required
-	TargetPerReplica string `json:"targetPerReplica"`
-
-	// maxAgeSeconds is the age up to which a sample can scale down, 1 to 3600, but at least
-	// until the next one is due. It is the age of the query's result; for the age of the scraped
-	// data a MetricProfile has freshness. Default: 60.
-	// +kubebuilder:validation:Minimum=1
-	// +kubebuilder:validation:Maximum=3600
+	// apiVersion may be given as in an HPA's scaleTargetRef.
+	// +kubebuilder:validation:Enum=apps/v1
 	// +optional
-	MaxAgeSeconds int32 `json:"maxAgeSeconds,omitempty"`
+	APIVersion string `json:"apiVersion,omitempty"`
 
-	// parameters are values for the parameters of the profile's query. At most 16, with 1 to
-	// 253 characters each.
-	// +kubebuilder:validation:MaxProperties=16
-	// +kubebuilder:validation:XValidation:rule="self.all(k, size(k) <= 63 && size(self[k]) >= 1 && size(self[k]) <= 253)",message="a name has at most 63 characters, and a value 1 to 253"
+	// kind may be given as in an HPA's scaleTargetRef. Only Deployments can be scaled.
+	// +kubebuilder:validation:Enum=Deployment
 	// +optional
-	Parameters map[string]string `json:"parameters,omitempty"`
-
-	// behavior replaces the whole spec.behavior for this metric.
-	// +optional
-	Behavior *Behavior `json:"behavior,omitempty"`
+	Kind string `json:"kind,omitempty"`
 }

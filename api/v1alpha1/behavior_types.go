@@ -11,7 +11,8 @@ type Behavior struct {
 	// applies.
 	// +kubebuilder:validation:XIntOrString
 	// +kubebuilder:validation:MaxLength=5
-	// +kubebuilder:validation:XValidation:rule="type(self) == int ? self >= 1 && self <= 100000 : self.matches('^[1-9][0-9]{0,3}%$')",message="must be a number of replicas from 1 to 100000, or a percentage of them, as \"100%\""
+	// +kubebuilder:validation:Pattern=`^[1-9][0-9]{0,3}%$`
+	// +kubebuilder:validation:XValidation:rule="type(self) != int || self >= 1 && self <= 100000",message="must be a number of replicas from 1 to 100000, or a percentage of them, as \"100%\""
 	// +optional
 	ScaleUpMaxStep *intstr.IntOrString `json:"scaleUpMaxStep,omitempty"`
 
@@ -32,7 +33,8 @@ type Behavior struct {
 	// a percentage of the current count. Default: no limit.
 	// +kubebuilder:validation:XIntOrString
 	// +kubebuilder:validation:MaxLength=5
-	// +kubebuilder:validation:XValidation:rule="type(self) == int ? self >= 1 && self <= 100000 : self.matches('^[1-9][0-9]{0,3}%$')",message="must be a number of replicas from 1 to 100000, or a percentage of them, as \"100%\""
+	// +kubebuilder:validation:Pattern=`^[1-9][0-9]{0,3}%$`
+	// +kubebuilder:validation:XValidation:rule="type(self) != int || self >= 1 && self <= 100000",message="must be a number of replicas from 1 to 100000, or a percentage of them, as \"100%\""
 	// +optional
 	ScaleDownMaxStep *intstr.IntOrString `json:"scaleDownMaxStep,omitempty"`
 
@@ -65,6 +67,74 @@ type Behavior struct {
 	// +kubebuilder:validation:XValidation:rule="self.matches('^(0([.][0-9]{1,6})?|1([.]0{1,6})?|(0|[1-9][0-9]{0,2}|1000)m)$')",message="must be a share from 0 to 1 with at most 6 digits after the point, as \"0.1\"; a trailing m divides by 1000, so \"100m\" is 0.1"
 	// +optional
 	ToleranceDown string `json:"toleranceDown,omitempty"`
+
+	// scaleUp has the policies of an HPA for adding replicas. They override scaleUpMaxStep and
+	// scaleUpRate.
+	// +optional
+	ScaleUp *ScalingRules `json:"scaleUp,omitempty"`
+
+	// scaleDown has the policies of an HPA for removing replicas. They override scaleDownMaxStep.
+	// +optional
+	ScaleDown *ScalingRules `json:"scaleDown,omitempty"`
+}
+
+// ScalingRules limit the changes in one direction, as in an HPA. The stabilization window and
+// the tolerance are fields of the behavior itself.
+type ScalingRules struct {
+	// selectPolicy is Max to use the policy that allows the largest change, Min for the smallest,
+	// or Disabled to make no change in this direction. Default: Max.
+	// +optional
+	SelectPolicy PolicySelect `json:"selectPolicy,omitempty"`
+
+	// policies are the allowed changes, at most 16. Without them, the step fields or their
+	// defaults apply.
+	// +kubebuilder:validation:MaxItems=16
+	// +listType=atomic
+	// +optional
+	Policies []ScalingPolicy `json:"policies,omitempty"`
+}
+
+// PolicySelect chooses among the policies of a direction.
+//
+// +kubebuilder:validation:Enum=Max;Min;Disabled
+type PolicySelect string
+
+// Choices among policies.
+const (
+	SelectMax      PolicySelect = "Max"
+	SelectMin      PolicySelect = "Min"
+	SelectDisabled PolicySelect = "Disabled"
+)
+
+// ScalingPolicyType is the unit of a policy's value.
+//
+// +kubebuilder:validation:Enum=Pods;Percent
+type ScalingPolicyType string
+
+// Units of a policy.
+const (
+	PolicyPods    ScalingPolicyType = "Pods"
+	PolicyPercent ScalingPolicyType = "Percent"
+)
+
+// ScalingPolicy is a change that is allowed within any period of the given length.
+type ScalingPolicy struct {
+	// type is Pods for a number of replicas, or Percent for a share of the count at the start of
+	// the period.
+	// +required
+	Type ScalingPolicyType `json:"type"`
+
+	// value is the size of the change, 1 to 100000.
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=100000
+	// +required
+	Value int32 `json:"value"`
+
+	// periodSeconds is the length of the period, 1 to 3600.
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=3600
+	// +required
+	PeriodSeconds int32 `json:"periodSeconds"`
 }
 
 // ScaleRate limits how many replicas are added over time.
@@ -73,7 +143,8 @@ type ScaleRate struct {
 	// percentage of the count at its start.
 	// +kubebuilder:validation:XIntOrString
 	// +kubebuilder:validation:MaxLength=5
-	// +kubebuilder:validation:XValidation:rule="type(self) == int ? self >= 1 && self <= 100000 : self.matches('^[1-9][0-9]{0,3}%$')",message="must be a number of replicas from 1 to 100000, or a percentage of them, as \"100%\""
+	// +kubebuilder:validation:Pattern=`^[1-9][0-9]{0,3}%$`
+	// +kubebuilder:validation:XValidation:rule="type(self) != int || self >= 1 && self <= 100000",message="must be a number of replicas from 1 to 100000, or a percentage of them, as \"100%\""
 	// +required
 	MaxReplicas intstr.IntOrString `json:"maxReplicas"`
 

@@ -83,6 +83,34 @@ const (
 	// ReasonParametersInvalid: the parameters of a metric are not what its MetricProfile
 	// declares.
 	ReasonParametersInvalid = "ParametersInvalid"
+	// ReasonMetricsAPIDisabled: the platform has not enabled the metrics API that a metric needs.
+	ReasonMetricsAPIDisabled = "MetricsAPIDisabled"
+	// ReasonPodsForbidden: the operator is not allowed to watch pods. The condition is True if
+	// every metric of pods has a total to fall back on.
+	ReasonPodsForbidden = "PodsForbidden"
+	// ReasonPodsUnavailable: the pods cannot be listed for another reason.
+	ReasonPodsUnavailable = "PodsUnavailable"
+	// ReasonInvalidSelector: the Deployment's selector is empty or invalid, so its pods are unknown.
+	ReasonInvalidSelector = "InvalidSelector"
+	// ReasonNoMeasuredPods: no pod is running with a usable sample.
+	ReasonNoMeasuredPods = "NoMeasuredPods"
+	// ReasonMissingRequest: the target is a percentage of a request that no pod has.
+	ReasonMissingRequest = "MissingRequest"
+	// ReasonContainerNotFound: no pod has the container that a metric names.
+	ReasonContainerNotFound = "ContainerNotFound"
+)
+
+// ConditionScalingEffective: added replicas run and lower the load per replica. Only an AutoScaler with
+// a metric of pods or an average has it.
+const (
+	ConditionScalingEffective = "ScalingEffective"
+
+	// ReasonNoProblemSeen: neither of the problems below was seen.
+	ReasonNoProblemSeen = "NoProblemSeen"
+	// ReasonPodsPending: pods have been Pending for more than a minute.
+	ReasonPodsPending = "PodsPending"
+	// ReasonMetricNotFalling: replicas were added, and a metric is as far above its target as before.
+	ReasonMetricNotFalling = "MetricNotFalling"
 )
 
 // ConditionAbleToScale: the next write of the replica count is allowed and would
@@ -120,6 +148,8 @@ const (
 	// ReasonMostlyUnneeded: the forecast costs more than it brings, because most of the replicas that it
 	// adds are not needed.
 	ReasonMostlyUnneeded = "MostlyUnneeded"
+	// ReasonNoHistory: no metric has a past load that a forecast could be made from.
+	ReasonNoHistory = "NoHistory"
 )
 
 // ConditionScalingLimited: a rule keeps the result from being the recommendation. The reason is the

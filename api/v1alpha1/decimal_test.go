@@ -35,8 +35,15 @@ var decimals = map[string]float64{
 	"0.0000001":             0,
 	"1e3":                   0,
 	"1E":                    0,
-	"1k":                    0,
-	"1Ki":                   0,
+	"1k":                    1000,
+	"2M":                    2e6,
+	"1Ki":                   1024,
+	"512Mi":                 512 << 20,
+	"1.5Gi":                 3 << 29,
+	"1K":                    0,
+	"1ki":                   0,
+	"0Gi":                   0,
+	"1Ei":                   0,
 	"Ki":                    0,
 	"m":                     0,
 	"1mm":                   0,
@@ -98,6 +105,6 @@ func FuzzParsePositiveDecimal(f *testing.F) {
 		}
 		require.False(t, math.IsNaN(v) || math.IsInf(v, 0), "%q gave %v", in, v)
 		require.GreaterOrEqual(t, v, 1e-9, "%q", in)
-		require.LessOrEqual(t, v, 1e12, "%q", in)
+		require.LessOrEqual(t, v, 1e12*(1<<40), "%q", in)
 	})
 }

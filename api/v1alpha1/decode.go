@@ -15,8 +15,8 @@ import (
 func (a *AutoScaler) UnmarshalJSON(data []byte) error {
 	*a = AutoScaler{}
 	spec, status, err := decodeObject(data, &a.TypeMeta, &a.ObjectMeta)
-	a.Spec, a.DecodeError = decodePart[AutoScalerSpec](spec)
-	a.Status, _ = decodePart[AutoScalerStatus](status)
+	a.Spec, a.DecodeError = decodePart(spec, AutoScalerSpec{MinReplicas: DefaultMinReplicas})
+	a.Status, _ = decodePart(status, AutoScalerStatus{})
 	return err
 }
 
@@ -24,7 +24,7 @@ func (a *AutoScaler) UnmarshalJSON(data []byte) error {
 func (p *MetricProfile) UnmarshalJSON(data []byte) error {
 	*p = MetricProfile{}
 	spec, _, err := decodeObject(data, &p.TypeMeta, &p.ObjectMeta)
-	p.Spec, p.DecodeError = decodePart[MetricProfileSpec](spec)
+	p.Spec, p.DecodeError = decodePart(spec, MetricProfileSpec{})
 	return err
 }
 
@@ -32,9 +32,33 @@ func (p *MetricProfile) UnmarshalJSON(data []byte) error {
 func (b *ScaleBinding) UnmarshalJSON(data []byte) error {
 	*b = ScaleBinding{}
 	spec, status, err := decodeObject(data, &b.TypeMeta, &b.ObjectMeta)
-	b.Spec, b.DecodeError = decodePart[ScaleBindingSpec](spec)
-	b.Status, _ = decodePart[ScaleBindingStatus](status)
+	b.Spec, b.DecodeError = decodePart(spec, ScaleBindingSpec{})
+	b.Status, _ = decodePart(status, ScaleBindingStatus{})
 	return err
+}
+
+// UnmarshalJSON implements json.Unmarshaler. It accepts a number for targetPerReplica.
+func (m *MetricSpec) UnmarshalJSON(data []byte) error {
+	type plain MetricSpec
+	var decoded struct {
+		plain
+		TargetPerReplica Quantity `json:"targetPerReplica"`
+	}
+	if err := kjson.Unmarshal(data, &decoded); err != nil {
+		return err
+	}
+	*m = MetricSpec(decoded.plain)
+	m.TargetPerReplica = string(decoded.TargetPerReplica)
+	return nil
+}
+
+// UnmarshalJSON implements json.Unmarshaler. A number is kept as it is written.
+func (q *Quantity) UnmarshalJSON(data []byte) error {
+	if len(data) > 0 && (data[0] == '-' || data[0] >= '0' && data[0] <= '9') {
+		*q = Quantity(data)
+		return nil
+	}
+	return kjson.Unmarshal(data, (*string)(q))
 }
 
 // decodeObject returns spec and status encoded.
@@ -52,8 +76,9 @@ func decodeObject(data []byte, tm *metav1.TypeMeta, om *metav1.ObjectMeta) (spec
 	return parts.Spec, parts.Status, nil
 }
 
-func decodePart[T any](raw []byte) (T, string) {
-	var part, none T
+// decodePart decodes into part, which holds the defaults of omitted fields.
+func decodePart[T any](raw []byte, part T) (T, string) {
+	var none T
 	if len(raw) == 0 {
 		return none, ""
 	}

@@ -35,6 +35,7 @@ func Default(a *AutoScaler, d Defaults) {
 	window := new(int32(DefaultScaleDownStabilizationSeconds))
 	for i := range s.Metrics {
 		m := &s.Metrics[i]
+		m.Type = cmp.Or(m.Type, m.SourceType())
 		m.MaxAgeSeconds = cmp.Or(m.MaxAgeSeconds, DefaultMaxAgeSeconds)
 		if m.Behavior != nil {
 			setIfNil(&m.Behavior.ScaleDownStabilizationSeconds, window)
@@ -44,6 +45,13 @@ func Default(a *AutoScaler, d Defaults) {
 		s.Behavior = &Behavior{}
 	}
 	b := s.Behavior
+	// Policies override the step fields, so the platform's must not replace an AutoScaler's own steps.
+	if b.ScaleUp == nil && b.ScaleUpMaxStep == nil && b.ScaleUpRate == nil {
+		b.ScaleUp = d.Behavior.ScaleUp.DeepCopy()
+	}
+	if b.ScaleDown == nil && b.ScaleDownMaxStep == nil {
+		b.ScaleDown = d.Behavior.ScaleDown.DeepCopy()
+	}
 	setIfNil(&b.ScaleUpMaxStep, d.Behavior.ScaleUpMaxStep)
 	setIfNil(&b.ScaleUpRate, d.Behavior.ScaleUpRate)
 	setIfNil(&b.ScaleUpStabilizationSeconds, d.Behavior.ScaleUpStabilizationSeconds)

@@ -217,6 +217,7 @@ func TestEveryFieldOfABehaviorHasAPlatformDefault(t *testing.T) {
 		ScaleUpStabilizationSeconds:   new(int32(30)),
 		ScaleDownStabilizationSeconds: new(int32(600)), ScaleDownMinIntervalSeconds: new(int32(60)),
 		ToleranceUp: "0.1", ToleranceDown: "50m",
+		ScaleUp: &v1alpha1.ScalingRules{SelectPolicy: v1alpha1.SelectMin}, ScaleDown: &v1alpha1.ScalingRules{SelectPolicy: v1alpha1.SelectMin},
 	}
 	a := bare()
 	v1alpha1.Default(a, v1alpha1.Defaults{Behavior: d})

@@ -8,10 +8,12 @@ import (
 
 // Defaults of a MetricProfile.
 const (
-	DefaultTimeoutSeconds  = 5
-	DefaultMaxRangeSeconds = 3600
-	DefaultNamespaceLabel  = "namespace"
-	DefaultTargetLabel     = "deployment"
+	DefaultTimeoutSeconds   = 5
+	DefaultMaxRangeSeconds  = 3600
+	DefaultNamespaceLabel   = "namespace"
+	DefaultTargetLabel      = "deployment"
+	DefaultPodLabel         = "pod"
+	DefaultPodWindowSeconds = 30
 )
 
 // AllNamespaces in allowedNamespaces allows every namespace.
@@ -99,7 +101,7 @@ type LabelName string
 
 // SeriesLabels are the labels that identify the Deployment of a series.
 //
-// +kubebuilder:validation:XValidation:rule="(has(self.namespace) ? self.namespace : 'namespace') != (has(self.target) ? self.target : 'deployment')",message="namespace and target must be different labels"
+// +kubebuilder:validation:XValidation:rule="(has(self.__namespace__) ? self.__namespace__ : 'namespace') != (has(self.target) ? self.target : 'deployment')",message="namespace and target must be different labels"
 type SeriesLabels struct {
 	// namespace is the label with the namespace. Default: namespace.
 	// +optional
@@ -172,6 +174,35 @@ type Freshness struct {
 	MinHealthyShare string `json:"minHealthyShare,omitempty"`
 }
 
+// PerPodQuery is the load of each pod. The operator joins it with the Deployment's pods, so it knows
+// without delay which of them are starting or ending, and what they request.
+//
+// +kubebuilder:validation:XValidation:rule="!has(self.relativeToRequest) || !self.relativeToRequest || has(self.resource)",message="relativeToRequest needs the resource whose request it is relative to: cpu or memory",fieldPath=".resource"
+type PerPodQuery struct {
+	// query is a PromQL expression with one series per pod. It has the placeholders of the
+	// profile's query, and may return other pods of the namespace too. If it uses only $namespace,
+	// it is sent once for all AutoScalers of a namespace.
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=4096
+	// +required
+	Query string `json:"query"`
+	// podLabel is the label with the name of the pod. Default: pod.
+	// +optional
+	PodLabel LabelName `json:"podLabel,omitempty"`
+	// resource is set if the query measures CPU in cores or memory in bytes.
+	// +optional
+	Resource ResourceName `json:"resource,omitempty"`
+	// relativeToRequest makes targetPerReplica a percentage of what a pod requests of the resource.
+	// +optional
+	RelativeToRequest bool `json:"relativeToRequest,omitempty"`
+	// windowSeconds is how far back the data behind a value reaches, 1 to 3600. A starting pod counts
+	// once it has been Ready for this long. Default: 30.
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=3600
+	// +optional
+	WindowSeconds int32 `json:"windowSeconds,omitempty"`
+}
+
 // NamespaceName is the name of a namespace, or "*" for all.
 //
 // +kubebuilder:validation:MaxLength=63
@@ -184,6 +215,7 @@ type NamespaceName string
 // +kubebuilder:validation:XValidation:rule="(self.semantics == 'Backlog') == has(self.clearanceSeconds)",message="clearanceSeconds is needed for semantics Backlog, and only there",fieldPath=".clearanceSeconds"
 // +kubebuilder:validation:XValidation:rule="!has(self.seriesLabels) || has(self.series) && self.series == 'PerTarget'",message="seriesLabels are for series PerTarget only",fieldPath=".seriesLabels"
 // +kubebuilder:validation:XValidation:rule="!has(self.parameters) || !has(self.series) || self.series != 'PerTarget'",message="a query of series PerTarget is the same for all AutoScalers and takes no parameters",fieldPath=".parameters"
+// +kubebuilder:validation:XValidation:rule="!has(self.perPod) || self.semantics == 'Total' && (!has(self.series) || self.series == 'Single')",message="perPod needs semantics Total and series Single: query is then the sum over the Deployment's pods",fieldPath=".perPod"
 type MetricProfileSpec struct {
 	// endpoint is the name of a Prometheus endpoint in the operator's configuration.
 	// +kubebuilder:validation:MinLength=1
@@ -206,6 +238,11 @@ type MetricProfileSpec struct {
 	// targetPerReplica is then the number of items that a replica processes per second.
 	// +required
 	Semantics MetricSemantics `json:"semantics"`
+
+	// perPod is the same load for each pod. If it is set, live decisions use it instead of query
+	// and freshness, and query serves the forecast and replays.
+	// +optional
+	PerPod *PerPodQuery `json:"perPod,omitempty"`
 
 	// arrivalRateQuery is the number of items that arrive per second. Only for semantics
 	// Backlog, and required there.
@@ -288,6 +325,12 @@ type MetricProfileSpec struct {
 	// +kubebuilder:validation:Maximum=67108864
 	// +optional
 	MaxResponseBytes int64 `json:"maxResponseBytes,omitempty"`
+
+	// budget has no effect. An endpoint's maxConcurrentQueries limits the load on Prometheus.
+	//
+	// Deprecated: set maxConcurrentQueries in the operator's configuration instead.
+	// +optional
+	Budget int32 `json:"budget,omitempty"`
 }
 
 // Allows reports whether AutoScalers of a namespace may use the profile.

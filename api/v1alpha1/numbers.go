@@ -12,23 +12,33 @@ import (
 // Numbers in strings are not Kubernetes quantities, because parsing "1e1000000000" as one takes
 // forever. The CRD's schema has the same patterns and lengths.
 var (
-	decimal    = regexp.MustCompile(`^(0|[1-9][0-9]{0,11})(\.[0-9]{1,6})?m?$`)
+	decimal    = regexp.MustCompile(`^([1-9][0-9]{0,11}(\.[0-9]{1,6})?|0\.0{0,5}[1-9][0-9]{0,5})([mkMGT]|[KMGT]i)?$`)
 	share      = regexp.MustCompile(`^(0(\.[0-9]{1,6})?|1(\.0{1,6})?|(0|[1-9][0-9]{0,2}|1000)m)$`)
 	percentage = regexp.MustCompile(`^[1-9][0-9]{0,3}%$`)
 )
 
 var (
-	errDecimal = errors.New(`must be a decimal number above 0 with at most 12 digits before and 6 after the point, as "100" or "0.5"; a trailing m divides by 1000, so "100m" is 0.1`)
+	errDecimal = errors.New(`must be a number above 0 with at most 12 digits before and 6 after the point, such as "100" or "0.5", and optionally one of the suffixes m, k, M, G, T, Ki, Mi, Gi and Ti`)
 	errShare   = errors.New(`must be a share from 0 to 1 with at most 6 digits after the point, as "0.1"; a trailing m divides by 1000, so "100m" is 0.1`)
 	errStep    = errors.New(`must be a number of replicas from 1 to 100000, or a percentage of them, as "100%"`)
 )
 
-// ParsePositiveDecimal returns the value of a targetPerReplica, from 1e-9 to 1e12.
+// suffixes maps a suffix to a decimal exponent and a binary factor. Parsing with the exponent keeps
+// "100m" exactly the number that "0.1" is.
+var suffixes = map[string]struct {
+	exponent string
+	factor   float64
+}{
+	"": {"", 1}, "m": {"e-3", 1}, "k": {"e3", 1}, "M": {"e6", 1}, "G": {"e9", 1}, "T": {"e12", 1},
+	"Ki": {"", 1 << 10}, "Mi": {"", 1 << 20}, "Gi": {"", 1 << 30}, "Ti": {"", 1 << 40},
+}
+
+// ParsePositiveDecimal returns the value of a targetPerReplica or a Quantity. It is finite and at least 1e-9.
 func ParsePositiveDecimal(s string) (float64, error) {
-	if len(s) > 20 || !decimal.MatchString(s) || !strings.ContainsAny(s, "123456789") {
+	if len(s) > 21 || !decimal.MatchString(s) {
 		return 0, errDecimal
 	}
-	return parseMilli(s)
+	return parseWithSuffix(s)
 }
 
 // ParseShare returns the value of a tolerance or another share, from 0 to 1.
@@ -36,14 +46,14 @@ func ParseShare(s string) (float64, error) {
 	if len(s) > 8 || !share.MatchString(s) {
 		return 0, errShare
 	}
-	return parseMilli(s)
+	return parseWithSuffix(s)
 }
 
-func parseMilli(s string) (float64, error) {
-	if digits, milli := strings.CutSuffix(s, "m"); milli {
-		s = digits + "e-3"
-	}
-	return strconv.ParseFloat(s, 64)
+func parseWithSuffix(s string) (float64, error) {
+	digits := strings.TrimRight(s, "mkKMGTi")
+	suffix := suffixes[s[len(digits):]]
+	value, err := strconv.ParseFloat(digits+suffix.exponent, 64)
+	return value * suffix.factor, err
 }
 
 // ParseStep returns the number of replicas of a step, or its percentage; the other is 0.

@@ -82,6 +82,13 @@ spec:
                 maxLength: 4096
                 minLength: 1
                 type: string
+              budget:
+                description: |-
+                  budget has no effect. An endpoint's maxConcurrentQueries limits the load on Prometheus.
+
+                  Deprecated: set maxConcurrentQueries in the operator's configuration instead.
+                format: int32
+                type: integer
               clearanceSeconds:
                 description: |-
                   clearanceSeconds is the time in which the backlog should be cleared, 1 to 86400. Only for
@@ -229,6 +236,54 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
                 x-kubernetes-list-type: map
+              perPod:
+                description: |-
+                  perPod is the same load for each pod. If it is set, live decisions use it instead of query
+                  and freshness, and query serves the forecast and replays.
+                properties:
+                  podLabel:
+                    description: 'podLabel is the label with the name of the pod.
+                      Default: pod.'
+                    maxLength: 128
+                    minLength: 1
+                    pattern: ^[a-zA-Z_][a-zA-Z0-9_]*$
+                    type: string
+                  query:
+                    description: |-
+                      query is a PromQL expression with one series per pod. It has the placeholders of the
+                      profile's query, and may return other pods of the namespace too. If it uses only $namespace,
+                      it is sent once for all AutoScalers of a namespace.
+                    maxLength: 4096
+                    minLength: 1
+                    type: string
+                  relativeToRequest:
+                    description: relativeToRequest makes targetPerReplica a percentage
+                      of what a pod requests of the resource.
+                    type: boolean
+                  resource:
+                    description: resource is set if the query measures CPU in cores
+                      or memory in bytes.
+                    enum:
+                    - cpu
+                    - memory
+                    type: string
+                  windowSeconds:
+                    description: |-
+                      windowSeconds is how far back the data behind a value reaches, 1 to 3600. A starting pod counts
+                      once it has been Ready for this long. Default: 30.
+                    format: int32
+                    maximum: 3600
+                    minimum: 1
+                    type: integer
+                required:
+                - query
+                type: object
+                x-kubernetes-validations:
+                - fieldPath: .resource
+                  message: 'relativeToRequest needs the resource whose request it
+                    is relative to: cpu or memory'
+                  rule: '!has(self.relativeToRequest) || !self.relativeToRequest ||
+                    has(self.resource)'
               query:
                 description: |-
                   query is a PromQL expression with one number as its result. $namespace and $target are
@@ -283,8 +338,8 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - message: namespace and target must be different labels
-                  rule: '(has(self.namespace) ? self.namespace : ''namespace'') !=
-                    (has(self.target) ? self.target : ''deployment'')'
+                  rule: '(has(self.__namespace__) ? self.__namespace__ : ''namespace'')
+                    != (has(self.target) ? self.target : ''deployment'')'
               timeoutSeconds:
                 default: 5
                 description: timeoutSeconds is the timeout of a query, 1 to 60.
@@ -316,6 +371,11 @@ spec:
                 and takes no parameters
               rule: '!has(self.parameters) || !has(self.series) || self.series !=
                 ''PerTarget'''
+            - fieldPath: .perPod
+              message: 'perPod needs semantics Total and series Single: query is then
+                the sum over the Deployment''s pods'
+              rule: '!has(self.perPod) || self.semantics == ''Total'' && (!has(self.series)
+                || self.series == ''Single'')'
         required:
         - spec
         type: object

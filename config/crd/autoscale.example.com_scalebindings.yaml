@@ -123,6 +123,17 @@ spec:
               targetRef:
                 description: targetRef is the Deployment.
                 properties:
+                  apiVersion:
+                    description: apiVersion may be given as in an HPA's scaleTargetRef.
+                    enum:
+                    - apps/v1
+                    type: string
+                  kind:
+                    description: kind may be given as in an HPA's scaleTargetRef.
+                      Only Deployments can be scaled.
+                    enum:
+                    - Deployment
+                    type: string
                   name:
                     description: name of the Deployment.
                     maxLength: 253

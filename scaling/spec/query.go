@@ -2,6 +2,7 @@ package spec
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"hash/fnv"
 	"maps"
@@ -86,8 +87,15 @@ var semantics = map[v1alpha1.MetricSemantics]scaling.Semantics{
 func key(m *v1alpha1.MetricSpec, profile *v1alpha1.MetricProfile, up, down time.Duration) uint64 {
 	h := fnv.New64a()
 	fmt.Fprintf(h, "%q %q %q %d %d", m.Name, m.MetricProfileRef, m.TargetPerReplica, up, down)
+	if m.SourceTarget() != nil {
+		source := v1alpha1.MetricSpec{Resource: m.Resource, ContainerResource: m.ContainerResource, Pods: m.Pods, Object: m.Object, External: m.External}
+		_ = json.NewEncoder(h).Encode(&source) // these types always encode, and a hash accepts every write
+	}
 	if profile != nil {
 		s := &profile.Spec
+		if s.PerPod != nil {
+			fmt.Fprintf(h, " %+v", *s.PerPod)
+		}
 		fmt.Fprintf(h, " %q %q %q %q %d %q %q", s.Endpoint, s.Query, s.Semantics, s.ArrivalRateQuery, s.ClearanceSeconds, s.Series, s.OnEmpty)
 		if s.Series == v1alpha1.SeriesPerTarget {
 			fmt.Fprintf(h, " %q", seriesLabels(s))

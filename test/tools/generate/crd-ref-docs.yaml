@@ -1,6 +1,7 @@
 # How docs/api.md is rendered from the types in api/ (see the Makefile's
 # generate target).
 processor:
+  maxDepth: 20
   # The list kinds carry nothing that a reader needs.
   ignoreTypes:
     - "List$"

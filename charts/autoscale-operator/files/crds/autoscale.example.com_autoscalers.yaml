@@ -43,6 +43,9 @@ spec:
     - jsonPath: .status.conditions[?(@.type=="ScalingLimited")].reason
       name: Limited
       type: string
+    - jsonPath: .status.load
+      name: Load
+      type: string
     - jsonPath: .status.desiredReplicas
       name: Desired
       priority: 1
@@ -69,8 +72,8 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: AutoScaler scales a Deployment of its namespace by Prometheus
-          metrics.
+        description: AutoScaler scales a Deployment of its namespace by CPU, memory
+          or other metrics, and by schedules.
         properties:
           apiVersion:
             description: |-
@@ -96,6 +99,57 @@ spec:
                 description: behavior limits how fast the replica count changes. A
                   metric can have its own.
                 properties:
+                  scaleDown:
+                    description: scaleDown has the policies of an HPA for removing
+                      replicas. They override scaleDownMaxStep.
+                    properties:
+                      policies:
+                        description: |-
+                          policies are the allowed changes, at most 16. Without them, the step fields or their
+                          defaults apply.
+                        items:
+                          description: ScalingPolicy is a change that is allowed within
+                            any period of the given length.
+                          properties:
+                            periodSeconds:
+                              description: periodSeconds is the length of the period,
+                                1 to 3600.
+                              format: int32
+                              maximum: 3600
+                              minimum: 1
+                              type: integer
+                            type:
+                              description: |-
+                                type is Pods for a number of replicas, or Percent for a share of the count at the start of
+                                the period.
+                              enum:
+                              - Pods
+                              - Percent
+                              type: string
+                            value:
+                              description: value is the size of the change, 1 to 100000.
+                              format: int32
+                              maximum: 100000
+                              minimum: 1
+                              type: integer
+                          required:
+                          - periodSeconds
+                          - type
+                          - value
+                          type: object
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      selectPolicy:
+                        description: |-
+                          selectPolicy is Max to use the policy that allows the largest change, Min for the smallest,
+                          or Disabled to make no change in this direction. Default: Max.
+                        enum:
+                        - Max
+                        - Min
+                        - Disabled
+                        type: string
+                    type: object
                   scaleDownMaxStep:
                     anyOf:
                     - type: integer
@@ -104,11 +158,12 @@ spec:
                       scaleDownMaxStep is the most that is removed per poll interval: a number of replicas, or
                       a percentage of the current count. Default: no limit.
                     maxLength: 5
+                    pattern: ^[1-9][0-9]{0,3}%$
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - message: must be a number of replicas from 1 to 100000, or a
                         percentage of them, as "100%"
-                      rule: 'type(self) == int ? self >= 1 && self <= 100000 : self.matches(''^[1-9][0-9]{0,3}%$'')'
+                      rule: type(self) != int || self >= 1 && self <= 100000
                   scaleDownMinIntervalSeconds:
                     description: scaleDownMinIntervalSeconds is the minimum time between
                       two scale-downs, 0 to 86400.
@@ -124,6 +179,58 @@ spec:
                     maximum: 86400
                     minimum: 0
                     type: integer
+                  scaleUp:
+                    description: |-
+                      scaleUp has the policies of an HPA for adding replicas. They override scaleUpMaxStep and
+                      scaleUpRate.
+                    properties:
+                      policies:
+                        description: |-
+                          policies are the allowed changes, at most 16. Without them, the step fields or their
+                          defaults apply.
+                        items:
+                          description: ScalingPolicy is a change that is allowed within
+                            any period of the given length.
+                          properties:
+                            periodSeconds:
+                              description: periodSeconds is the length of the period,
+                                1 to 3600.
+                              format: int32
+                              maximum: 3600
+                              minimum: 1
+                              type: integer
+                            type:
+                              description: |-
+                                type is Pods for a number of replicas, or Percent for a share of the count at the start of
+                                the period.
+                              enum:
+                              - Pods
+                              - Percent
+                              type: string
+                            value:
+                              description: value is the size of the change, 1 to 100000.
+                              format: int32
+                              maximum: 100000
+                              minimum: 1
+                              type: integer
+                          required:
+                          - periodSeconds
+                          - type
+                          - value
+                          type: object
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      selectPolicy:
+                        description: |-
+                          selectPolicy is Max to use the policy that allows the largest change, Min for the smallest,
+                          or Disabled to make no change in this direction. Default: Max.
+                        enum:
+                        - Max
+                        - Min
+                        - Disabled
+                        type: string
+                    type: object
                   scaleUpMaxStep:
                     anyOf:
                     - type: integer
@@ -133,11 +240,12 @@ spec:
                       or a percentage of the current count, as "100%". With scaleUpRate, the larger limit
                       applies.
                     maxLength: 5
+                    pattern: ^[1-9][0-9]{0,3}%$
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - message: must be a number of replicas from 1 to 100000, or a
                         percentage of them, as "100%"
-                      rule: 'type(self) == int ? self >= 1 && self <= 100000 : self.matches(''^[1-9][0-9]{0,3}%$'')'
+                      rule: type(self) != int || self >= 1 && self <= 100000
                   scaleUpRate:
                     description: |-
                       scaleUpRate is the most that is added in any period of the given length. With
@@ -151,12 +259,12 @@ spec:
                           maxReplicas is the most that is added in a period: a number of replicas, or a
                           percentage of the count at its start.
                         maxLength: 5
+                        pattern: ^[1-9][0-9]{0,3}%$
                         x-kubernetes-int-or-string: true
                         x-kubernetes-validations:
                         - message: must be a number of replicas from 1 to 100000,
                             or a percentage of them, as "100%"
-                          rule: 'type(self) == int ? self >= 1 && self <= 100000 :
-                            self.matches(''^[1-9][0-9]{0,3}%$'')'
+                          rule: type(self) != int || self >= 1 && self <= 100000
                       periodSeconds:
                         description: periodSeconds is the length of the period, 1
                           to 3600.
@@ -271,14 +379,70 @@ spec:
                 minimum: 1
                 type: integer
               metrics:
-                description: metrics to scale by. The highest recommendation is used.
+                description: |-
+                  metrics to scale by. The highest recommendation is used. Without metrics, the replica count
+                  is the minimum that the schedules set.
                 items:
-                  description: MetricSpec is a metric to scale by.
+                  description: |-
+                    MetricSpec is a metric to scale by: a MetricProfile with a target, or an entry of a
+                    HorizontalPodAutoscaler's metrics with a name added.
                   properties:
                     behavior:
                       description: behavior replaces the whole spec.behavior for this
                         metric.
                       properties:
+                        scaleDown:
+                          description: scaleDown has the policies of an HPA for removing
+                            replicas. They override scaleDownMaxStep.
+                          properties:
+                            policies:
+                              description: |-
+                                policies are the allowed changes, at most 16. Without them, the step fields or their
+                                defaults apply.
+                              items:
+                                description: ScalingPolicy is a change that is allowed
+                                  within any period of the given length.
+                                properties:
+                                  periodSeconds:
+                                    description: periodSeconds is the length of the
+                                      period, 1 to 3600.
+                                    format: int32
+                                    maximum: 3600
+                                    minimum: 1
+                                    type: integer
+                                  type:
+                                    description: |-
+                                      type is Pods for a number of replicas, or Percent for a share of the count at the start of
+                                      the period.
+                                    enum:
+                                    - Pods
+                                    - Percent
+                                    type: string
+                                  value:
+                                    description: value is the size of the change,
+                                      1 to 100000.
+                                    format: int32
+                                    maximum: 100000
+                                    minimum: 1
+                                    type: integer
+                                required:
+                                - periodSeconds
+                                - type
+                                - value
+                                type: object
+                              maxItems: 16
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            selectPolicy:
+                              description: |-
+                                selectPolicy is Max to use the policy that allows the largest change, Min for the smallest,
+                                or Disabled to make no change in this direction. Default: Max.
+                              enum:
+                              - Max
+                              - Min
+                              - Disabled
+                              type: string
+                          type: object
                         scaleDownMaxStep:
                           anyOf:
                           - type: integer
@@ -287,12 +451,12 @@ spec:
                             scaleDownMaxStep is the most that is removed per poll interval: a number of replicas, or
                             a percentage of the current count. Default: no limit.
                           maxLength: 5
+                          pattern: ^[1-9][0-9]{0,3}%$
                           x-kubernetes-int-or-string: true
                           x-kubernetes-validations:
                           - message: must be a number of replicas from 1 to 100000,
                               or a percentage of them, as "100%"
-                            rule: 'type(self) == int ? self >= 1 && self <= 100000
-                              : self.matches(''^[1-9][0-9]{0,3}%$'')'
+                            rule: type(self) != int || self >= 1 && self <= 100000
                         scaleDownMinIntervalSeconds:
                           description: scaleDownMinIntervalSeconds is the minimum
                             time between two scale-downs, 0 to 86400.
@@ -308,6 +472,59 @@ spec:
                           maximum: 86400
                           minimum: 0
                           type: integer
+                        scaleUp:
+                          description: |-
+                            scaleUp has the policies of an HPA for adding replicas. They override scaleUpMaxStep and
+                            scaleUpRate.
+                          properties:
+                            policies:
+                              description: |-
+                                policies are the allowed changes, at most 16. Without them, the step fields or their
+                                defaults apply.
+                              items:
+                                description: ScalingPolicy is a change that is allowed
+                                  within any period of the given length.
+                                properties:
+                                  periodSeconds:
+                                    description: periodSeconds is the length of the
+                                      period, 1 to 3600.
+                                    format: int32
+                                    maximum: 3600
+                                    minimum: 1
+                                    type: integer
+                                  type:
+                                    description: |-
+                                      type is Pods for a number of replicas, or Percent for a share of the count at the start of
+                                      the period.
+                                    enum:
+                                    - Pods
+                                    - Percent
+                                    type: string
+                                  value:
+                                    description: value is the size of the change,
+                                      1 to 100000.
+                                    format: int32
+                                    maximum: 100000
+                                    minimum: 1
+                                    type: integer
+                                required:
+                                - periodSeconds
+                                - type
+                                - value
+                                type: object
+                              maxItems: 16
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            selectPolicy:
+                              description: |-
+                                selectPolicy is Max to use the policy that allows the largest change, Min for the smallest,
+                                or Disabled to make no change in this direction. Default: Max.
+                              enum:
+                              - Max
+                              - Min
+                              - Disabled
+                              type: string
+                          type: object
                         scaleUpMaxStep:
                           anyOf:
                           - type: integer
@@ -317,12 +534,12 @@ spec:
                             or a percentage of the current count, as "100%". With scaleUpRate, the larger limit
                             applies.
                           maxLength: 5
+                          pattern: ^[1-9][0-9]{0,3}%$
                           x-kubernetes-int-or-string: true
                           x-kubernetes-validations:
                           - message: must be a number of replicas from 1 to 100000,
                               or a percentage of them, as "100%"
-                            rule: 'type(self) == int ? self >= 1 && self <= 100000
-                              : self.matches(''^[1-9][0-9]{0,3}%$'')'
+                            rule: type(self) != int || self >= 1 && self <= 100000
                         scaleUpRate:
                           description: |-
                             scaleUpRate is the most that is added in any period of the given length. With
@@ -336,12 +553,12 @@ spec:
                                 maxReplicas is the most that is added in a period: a number of replicas, or a
                                 percentage of the count at its start.
                               maxLength: 5
+                              pattern: ^[1-9][0-9]{0,3}%$
                               x-kubernetes-int-or-string: true
                               x-kubernetes-validations:
                               - message: must be a number of replicas from 1 to 100000,
                                   or a percentage of them, as "100%"
-                                rule: 'type(self) == int ? self >= 1 && self <= 100000
-                                  : self.matches(''^[1-9][0-9]{0,3}%$'')'
+                                rule: type(self) != int || self >= 1 && self <= 100000
                             periodSeconds:
                               description: periodSeconds is the length of the period,
                                 1 to 3600.
@@ -388,11 +605,188 @@ spec:
                               so "100m" is 0.1
                             rule: self.matches('^(0([.][0-9]{1,6})?|1([.]0{1,6})?|(0|[1-9][0-9]{0,2}|1000)m)$')
                       type: object
+                    containerResource:
+                      description: containerResource is the CPU or memory usage of
+                        one container of the pods.
+                      properties:
+                        container:
+                          description: container is the name of a container or a native
+                            sidecar.
+                          pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                          type: string
+                        name:
+                          description: name of the resource.
+                          enum:
+                          - cpu
+                          - memory
+                          type: string
+                        target:
+                          description: target is a Utilization or an AverageValue.
+                          properties:
+                            averageUtilization:
+                              description: averageUtilization is the target for type
+                                Utilization, as a percentage of the requests.
+                              format: int32
+                              minimum: 1
+                              type: integer
+                            averageValue:
+                              description: averageValue is the target per pod for
+                                type AverageValue.
+                              pattern: ^([1-9][0-9]{0,11}(\.[0-9]{1,6})?|0\.0{0,5}[1-9][0-9]{0,5})([mkMGT]|[KMGT]i)?$
+                              x-kubernetes-int-or-string: true
+                              x-kubernetes-validations:
+                              - message: must be above 0 and have at most 12 digits;
+                                  use a suffix such as T or Ti for more
+                                rule: type(self) != int || self >= 1 && self <= 999999999999
+                            type:
+                              description: type selects the field that is used.
+                              enum:
+                              - Utilization
+                              - Value
+                              - AverageValue
+                              type: string
+                            value:
+                              description: value is the target for type Value.
+                              pattern: ^([1-9][0-9]{0,11}(\.[0-9]{1,6})?|0\.0{0,5}[1-9][0-9]{0,5})([mkMGT]|[KMGT]i)?$
+                              x-kubernetes-int-or-string: true
+                              x-kubernetes-validations:
+                              - message: must be above 0 and have at most 12 digits;
+                                  use a suffix such as T or Ti for more
+                                rule: type(self) != int || self >= 1 && self <= 999999999999
+                          required:
+                          - type
+                          type: object
+                          x-kubernetes-validations:
+                          - message: 'set the field that type names: averageUtilization
+                              for Utilization, value for Value, averageValue for AverageValue'
+                            rule: 'self.type == ''Utilization'' ? has(self.averageUtilization)
+                              : self.type == ''Value'' ? has(self.value) : has(self.averageValue)'
+                      required:
+                      - container
+                      - name
+                      - target
+                      type: object
+                      x-kubernetes-validations:
+                      - fieldPath: .target.type
+                        message: must be Utilization or AverageValue for a resource
+                        rule: self.target.type != 'Value'
+                    external:
+                      description: external is a metric from the external metrics
+                        API, which the platform must enable.
+                      properties:
+                        metric:
+                          description: metric is the name and the selector of the
+                            metric.
+                          properties:
+                            name:
+                              description: name of the metric.
+                              maxLength: 512
+                              type: string
+                            selector:
+                              description: selector narrows the metric down by its
+                                labels.
+                              properties:
+                                matchExpressions:
+                                  description: matchExpressions is a list of label
+                                    selector requirements. The requirements are ANDed.
+                                  items:
+                                    description: |-
+                                      A label selector requirement is a selector that contains values, a key, and an operator that
+                                      relates the key and values.
+                                    properties:
+                                      key:
+                                        description: key is the label key that the
+                                          selector applies to.
+                                        type: string
+                                      operator:
+                                        description: |-
+                                          operator represents a key's relationship to a set of values.
+                                          Valid operators are In, NotIn, Exists and DoesNotExist.
+                                        type: string
+                                      values:
+                                        description: |-
+                                          values is an array of string values. If the operator is In or NotIn,
+                                          the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                                          the values array must be empty. This array is replaced during a strategic
+                                          merge patch.
+                                        items:
+                                          type: string
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                    required:
+                                    - key
+                                    - operator
+                                    type: object
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                matchLabels:
+                                  additionalProperties:
+                                    type: string
+                                  description: |-
+                                    matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                                    map is equivalent to an element of matchExpressions, whose key field is "key", the
+                                    operator is "In", and the values array contains only "value". The requirements are ANDed.
+                                  type: object
+                              type: object
+                              x-kubernetes-map-type: atomic
+                          required:
+                          - name
+                          type: object
+                        target:
+                          description: target is a Value or an AverageValue.
+                          properties:
+                            averageUtilization:
+                              description: averageUtilization is the target for type
+                                Utilization, as a percentage of the requests.
+                              format: int32
+                              minimum: 1
+                              type: integer
+                            averageValue:
+                              description: averageValue is the target per pod for
+                                type AverageValue.
+                              pattern: ^([1-9][0-9]{0,11}(\.[0-9]{1,6})?|0\.0{0,5}[1-9][0-9]{0,5})([mkMGT]|[KMGT]i)?$
+                              x-kubernetes-int-or-string: true
+                              x-kubernetes-validations:
+                              - message: must be above 0 and have at most 12 digits;
+                                  use a suffix such as T or Ti for more
+                                rule: type(self) != int || self >= 1 && self <= 999999999999
+                            type:
+                              description: type selects the field that is used.
+                              enum:
+                              - Utilization
+                              - Value
+                              - AverageValue
+                              type: string
+                            value:
+                              description: value is the target for type Value.
+                              pattern: ^([1-9][0-9]{0,11}(\.[0-9]{1,6})?|0\.0{0,5}[1-9][0-9]{0,5})([mkMGT]|[KMGT]i)?$
+                              x-kubernetes-int-or-string: true
+                              x-kubernetes-validations:
+                              - message: must be above 0 and have at most 12 digits;
+                                  use a suffix such as T or Ti for more
+                                rule: type(self) != int || self >= 1 && self <= 999999999999
+                          required:
+                          - type
+                          type: object
+                          x-kubernetes-validations:
+                          - message: 'set the field that type names: averageUtilization
+                              for Utilization, value for Value, averageValue for AverageValue'
+                            rule: 'self.type == ''Utilization'' ? has(self.averageUtilization)
+                              : self.type == ''Value'' ? has(self.value) : has(self.averageValue)'
+                      required:
+                      - metric
+                      - target
+                      type: object
+                      x-kubernetes-validations:
+                      - fieldPath: .target.type
+                        message: must be Value or AverageValue, because only resources
+                          have requests
+                        rule: self.target.type != 'Utilization'
                     maxAgeSeconds:
                       description: |-
                         maxAgeSeconds is the age up to which a sample can scale down, 1 to 3600, but at least
-                        until the next one is due. It is the age of the query's result; for the age of the scraped
-                        data a MetricProfile has freshness. Default: 60.
+                        until the next one is due. For a MetricProfile it is the age of the query's result; the
+                        profile's freshness checks the age of the scraped data. Default: 60.
                       format: int32
                       maximum: 3600
                       minimum: 1
@@ -411,6 +805,140 @@ spec:
                       minLength: 1
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                       type: string
+                    object:
+                      description: object is a metric of one object from the custom
+                        metrics API, which the platform must enable.
+                      properties:
+                        describedObject:
+                          description: describedObject is an object in the AutoScaler's
+                            namespace.
+                          properties:
+                            apiVersion:
+                              description: apiVersion of the object.
+                              maxLength: 317
+                              type: string
+                            kind:
+                              description: kind of the object. A Namespace is always
+                                the AutoScaler's own.
+                              maxLength: 63
+                              type: string
+                            name:
+                              description: name of the object.
+                              maxLength: 253
+                              type: string
+                          required:
+                          - kind
+                          - name
+                          type: object
+                        metric:
+                          description: metric is the name and the selector of the
+                            metric.
+                          properties:
+                            name:
+                              description: name of the metric.
+                              maxLength: 512
+                              type: string
+                            selector:
+                              description: selector narrows the metric down by its
+                                labels.
+                              properties:
+                                matchExpressions:
+                                  description: matchExpressions is a list of label
+                                    selector requirements. The requirements are ANDed.
+                                  items:
+                                    description: |-
+                                      A label selector requirement is a selector that contains values, a key, and an operator that
+                                      relates the key and values.
+                                    properties:
+                                      key:
+                                        description: key is the label key that the
+                                          selector applies to.
+                                        type: string
+                                      operator:
+                                        description: |-
+                                          operator represents a key's relationship to a set of values.
+                                          Valid operators are In, NotIn, Exists and DoesNotExist.
+                                        type: string
+                                      values:
+                                        description: |-
+                                          values is an array of string values. If the operator is In or NotIn,
+                                          the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                                          the values array must be empty. This array is replaced during a strategic
+                                          merge patch.
+                                        items:
+                                          type: string
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                    required:
+                                    - key
+                                    - operator
+                                    type: object
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                matchLabels:
+                                  additionalProperties:
+                                    type: string
+                                  description: |-
+                                    matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                                    map is equivalent to an element of matchExpressions, whose key field is "key", the
+                                    operator is "In", and the values array contains only "value". The requirements are ANDed.
+                                  type: object
+                              type: object
+                              x-kubernetes-map-type: atomic
+                          required:
+                          - name
+                          type: object
+                        target:
+                          description: target is a Value or an AverageValue.
+                          properties:
+                            averageUtilization:
+                              description: averageUtilization is the target for type
+                                Utilization, as a percentage of the requests.
+                              format: int32
+                              minimum: 1
+                              type: integer
+                            averageValue:
+                              description: averageValue is the target per pod for
+                                type AverageValue.
+                              pattern: ^([1-9][0-9]{0,11}(\.[0-9]{1,6})?|0\.0{0,5}[1-9][0-9]{0,5})([mkMGT]|[KMGT]i)?$
+                              x-kubernetes-int-or-string: true
+                              x-kubernetes-validations:
+                              - message: must be above 0 and have at most 12 digits;
+                                  use a suffix such as T or Ti for more
+                                rule: type(self) != int || self >= 1 && self <= 999999999999
+                            type:
+                              description: type selects the field that is used.
+                              enum:
+                              - Utilization
+                              - Value
+                              - AverageValue
+                              type: string
+                            value:
+                              description: value is the target for type Value.
+                              pattern: ^([1-9][0-9]{0,11}(\.[0-9]{1,6})?|0\.0{0,5}[1-9][0-9]{0,5})([mkMGT]|[KMGT]i)?$
+                              x-kubernetes-int-or-string: true
+                              x-kubernetes-validations:
+                              - message: must be above 0 and have at most 12 digits;
+                                  use a suffix such as T or Ti for more
+                                rule: type(self) != int || self >= 1 && self <= 999999999999
+                          required:
+                          - type
+                          type: object
+                          x-kubernetes-validations:
+                          - message: 'set the field that type names: averageUtilization
+                              for Utilization, value for Value, averageValue for AverageValue'
+                            rule: 'self.type == ''Utilization'' ? has(self.averageUtilization)
+                              : self.type == ''Value'' ? has(self.value) : has(self.averageValue)'
+                      required:
+                      - describedObject
+                      - metric
+                      - target
+                      type: object
+                      x-kubernetes-validations:
+                      - fieldPath: .target.type
+                        message: must be Value or AverageValue, because only resources
+                          have requests
+                        rule: self.target.type != 'Utilization'
                     parameters:
                       additionalProperties:
                         type: string
@@ -424,38 +952,228 @@ spec:
                           253
                         rule: self.all(k, size(k) <= 63 && size(self[k]) >= 1 && size(self[k])
                           <= 253)
+                    pods:
+                      description: pods is a metric of each pod from the custom metrics
+                        API, which the platform must enable.
+                      properties:
+                        metric:
+                          description: metric is the name and the selector of the
+                            metric.
+                          properties:
+                            name:
+                              description: name of the metric.
+                              maxLength: 512
+                              type: string
+                            selector:
+                              description: selector narrows the metric down by its
+                                labels.
+                              properties:
+                                matchExpressions:
+                                  description: matchExpressions is a list of label
+                                    selector requirements. The requirements are ANDed.
+                                  items:
+                                    description: |-
+                                      A label selector requirement is a selector that contains values, a key, and an operator that
+                                      relates the key and values.
+                                    properties:
+                                      key:
+                                        description: key is the label key that the
+                                          selector applies to.
+                                        type: string
+                                      operator:
+                                        description: |-
+                                          operator represents a key's relationship to a set of values.
+                                          Valid operators are In, NotIn, Exists and DoesNotExist.
+                                        type: string
+                                      values:
+                                        description: |-
+                                          values is an array of string values. If the operator is In or NotIn,
+                                          the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                                          the values array must be empty. This array is replaced during a strategic
+                                          merge patch.
+                                        items:
+                                          type: string
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                    required:
+                                    - key
+                                    - operator
+                                    type: object
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                matchLabels:
+                                  additionalProperties:
+                                    type: string
+                                  description: |-
+                                    matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                                    map is equivalent to an element of matchExpressions, whose key field is "key", the
+                                    operator is "In", and the values array contains only "value". The requirements are ANDed.
+                                  type: object
+                              type: object
+                              x-kubernetes-map-type: atomic
+                          required:
+                          - name
+                          type: object
+                        target:
+                          description: target is an AverageValue.
+                          properties:
+                            averageUtilization:
+                              description: averageUtilization is the target for type
+                                Utilization, as a percentage of the requests.
+                              format: int32
+                              minimum: 1
+                              type: integer
+                            averageValue:
+                              description: averageValue is the target per pod for
+                                type AverageValue.
+                              pattern: ^([1-9][0-9]{0,11}(\.[0-9]{1,6})?|0\.0{0,5}[1-9][0-9]{0,5})([mkMGT]|[KMGT]i)?$
+                              x-kubernetes-int-or-string: true
+                              x-kubernetes-validations:
+                              - message: must be above 0 and have at most 12 digits;
+                                  use a suffix such as T or Ti for more
+                                rule: type(self) != int || self >= 1 && self <= 999999999999
+                            type:
+                              description: type selects the field that is used.
+                              enum:
+                              - Utilization
+                              - Value
+                              - AverageValue
+                              type: string
+                            value:
+                              description: value is the target for type Value.
+                              pattern: ^([1-9][0-9]{0,11}(\.[0-9]{1,6})?|0\.0{0,5}[1-9][0-9]{0,5})([mkMGT]|[KMGT]i)?$
+                              x-kubernetes-int-or-string: true
+                              x-kubernetes-validations:
+                              - message: must be above 0 and have at most 12 digits;
+                                  use a suffix such as T or Ti for more
+                                rule: type(self) != int || self >= 1 && self <= 999999999999
+                          required:
+                          - type
+                          type: object
+                          x-kubernetes-validations:
+                          - message: 'set the field that type names: averageUtilization
+                              for Utilization, value for Value, averageValue for AverageValue'
+                            rule: 'self.type == ''Utilization'' ? has(self.averageUtilization)
+                              : self.type == ''Value'' ? has(self.value) : has(self.averageValue)'
+                      required:
+                      - metric
+                      - target
+                      type: object
+                      x-kubernetes-validations:
+                      - fieldPath: .target.type
+                        message: must be AverageValue for a metric of pods
+                        rule: self.target.type == 'AverageValue'
+                    resource:
+                      description: resource is the CPU or memory usage of the pods.
+                        It needs metrics-server, but no Prometheus.
+                      properties:
+                        name:
+                          description: name of the resource.
+                          enum:
+                          - cpu
+                          - memory
+                          type: string
+                        target:
+                          description: target is a Utilization or an AverageValue.
+                          properties:
+                            averageUtilization:
+                              description: averageUtilization is the target for type
+                                Utilization, as a percentage of the requests.
+                              format: int32
+                              minimum: 1
+                              type: integer
+                            averageValue:
+                              description: averageValue is the target per pod for
+                                type AverageValue.
+                              pattern: ^([1-9][0-9]{0,11}(\.[0-9]{1,6})?|0\.0{0,5}[1-9][0-9]{0,5})([mkMGT]|[KMGT]i)?$
+                              x-kubernetes-int-or-string: true
+                              x-kubernetes-validations:
+                              - message: must be above 0 and have at most 12 digits;
+                                  use a suffix such as T or Ti for more
+                                rule: type(self) != int || self >= 1 && self <= 999999999999
+                            type:
+                              description: type selects the field that is used.
+                              enum:
+                              - Utilization
+                              - Value
+                              - AverageValue
+                              type: string
+                            value:
+                              description: value is the target for type Value.
+                              pattern: ^([1-9][0-9]{0,11}(\.[0-9]{1,6})?|0\.0{0,5}[1-9][0-9]{0,5})([mkMGT]|[KMGT]i)?$
+                              x-kubernetes-int-or-string: true
+                              x-kubernetes-validations:
+                              - message: must be above 0 and have at most 12 digits;
+                                  use a suffix such as T or Ti for more
+                                rule: type(self) != int || self >= 1 && self <= 999999999999
+                          required:
+                          - type
+                          type: object
+                          x-kubernetes-validations:
+                          - message: 'set the field that type names: averageUtilization
+                              for Utilization, value for Value, averageValue for AverageValue'
+                            rule: 'self.type == ''Utilization'' ? has(self.averageUtilization)
+                              : self.type == ''Value'' ? has(self.value) : has(self.averageValue)'
+                      required:
+                      - name
+                      - target
+                      type: object
+                      x-kubernetes-validations:
+                      - fieldPath: .target.type
+                        message: must be Utilization or AverageValue for a resource
+                        rule: self.target.type != 'Value'
                     targetPerReplica:
                       description: |-
                         targetPerReplica is the load that one ready replica can serve, in the unit of the
-                        profile's query. A decimal string above 0, as "100" or "0.5"; a trailing m divides by
-                        1000 ("100m" is 0.1).
-                      maxLength: 20
-                      pattern: ^(0|[1-9][0-9]{0,11})(\.[0-9]{1,6})?m?$
-                      type: string
+                        profile's query. It is a quantity above 0, for example 100, "0.5", 100m, 1k or 512Mi.
+                      maxLength: 21
+                      pattern: ^([1-9][0-9]{0,11}(\.[0-9]{1,6})?|0\.0{0,5}[1-9][0-9]{0,5})([mkMGT]|[KMGT]i)?$
+                      x-kubernetes-int-or-string: true
                       x-kubernetes-validations:
-                      - message: must be a decimal number above 0 with at most 12
-                          digits before and 6 after the point, as "100" or "0.5";
-                          a trailing m divides by 1000, so "100m" is 0.1
-                        rule: self.matches('^(0|[1-9][0-9]{0,11})([.][0-9]{1,6})?m?$')
-                          && self.matches('[1-9]')
+                      - message: must be above 0 and have at most 12 digits; use a
+                          suffix such as T or Ti for more
+                        rule: type(self) != int || self >= 1 && self <= 999999999999
                     type:
-                      description: type of the source.
+                      description: type of the source. By default it follows from
+                        the field that is set.
                       enum:
                       - Prometheus
+                      - Resource
+                      - ContainerResource
+                      - Pods
+                      - Object
+                      - External
                       type: string
                   required:
-                  - metricProfileRef
                   - name
-                  - targetPerReplica
-                  - type
                   type: object
+                  x-kubernetes-validations:
+                  - message: 'set exactly one source: metricProfileRef, resource,
+                      containerResource, pods, object or external'
+                    rule: '[has(self.metricProfileRef), has(self.resource), has(self.containerResource),
+                      has(self.pods), has(self.object), has(self.external)].exists_one(set,
+                      set)'
+                  - fieldPath: .type
+                    message: does not match the source that is set; correct it, or
+                      leave it out
+                    rule: '!has(self.type) || self.type == (has(self.resource) ? ''Resource''
+                      : has(self.containerResource) ? ''ContainerResource'' : has(self.pods)
+                      ? ''Pods'' : has(self.object) ? ''Object'' : has(self.external)
+                      ? ''External'' : ''Prometheus'')'
+                  - fieldPath: .targetPerReplica
+                    message: is required with metricProfileRef, and allowed only there;
+                      the other sources have their own target
+                    rule: has(self.metricProfileRef) == has(self.targetPerReplica)
+                  - fieldPath: .parameters
+                    message: are for a metric with metricProfileRef; leave them out
+                    rule: has(self.metricProfileRef) || !has(self.parameters)
                 maxItems: 10
-                minItems: 1
                 type: array
                 x-kubernetes-list-map-keys:
                 - name
                 x-kubernetes-list-type: map
               minReplicas:
+                default: 1
                 description: |-
                   minReplicas is the lowest replica count, at least 1. A Deployment that is scaled to 0
                   by hand stays at 0.
@@ -480,6 +1198,14 @@ spec:
                 format: date-time
                 pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]{1,9})?(Z|[+-][0-9]{2}:[0-9]{2})$
                 type: string
+              podWarmupSeconds:
+                description: |-
+                  podWarmupSeconds is how long a pod may take to start, 0 to 3600. During that time its usage
+                  counts only while it is Ready, and only from samples taken after it became Ready. Default: 300.
+                format: int32
+                maximum: 3600
+                minimum: 0
+                type: integer
               pollIntervalSeconds:
                 description: |-
                   pollIntervalSeconds is the time between two evaluations, 5 to 3600. Default: the
@@ -569,6 +1295,17 @@ spec:
                 description: targetRef is the apps/v1 Deployment to scale, in the
                   same namespace.
                 properties:
+                  apiVersion:
+                    description: apiVersion may be given as in an HPA's scaleTargetRef.
+                    enum:
+                    - apps/v1
+                    type: string
+                  kind:
+                    description: kind may be given as in an HPA's scaleTargetRef.
+                      Only Deployments can be scaled.
+                    enum:
+                    - Deployment
+                    type: string
                   name:
                     description: name of the Deployment.
                     maxLength: 253
@@ -580,8 +1317,6 @@ spec:
                 type: object
             required:
             - maxReplicas
-            - metrics
-            - minReplicas
             - targetRef
             type: object
             x-kubernetes-validations:
@@ -591,6 +1326,10 @@ spec:
             - fieldPath: .fallback.floorReplicas
               message: floorReplicas must be at most maxReplicas
               rule: '!has(self.fallback) || self.fallback.floorReplicas <= self.maxReplicas'
+            - fieldPath: .metrics
+              message: add at least one metric, or a schedule to scale by time alone
+              rule: has(self.metrics) && size(self.metrics) > 0 || has(self.schedules)
+                && size(self.schedules) > 0
           status:
             default:
               observedGeneration: 0
@@ -604,7 +1343,8 @@ spec:
               conditions:
                 description: |-
                   conditions are Ready, Bound, TargetAvailable, MetricsAvailable, AbleToScale and
-                  ScalingLimited, and with a forecast ForecastUseful. docs/conditions.md has their reasons.
+                  ScalingLimited; ScalingEffective with a metric of pods or an average; and ForecastUseful
+                  with a forecast. docs/conditions.md explains their reasons.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -789,6 +1529,45 @@ spec:
                         name:
                           description: name of the metric.
                           type: string
+                        pods:
+                          description: pods tells which pods were measured, for a
+                            metric that has a value per pod.
+                          properties:
+                            measured:
+                              description: measured is the number of pods whose usage
+                                counted.
+                              format: int32
+                              type: integer
+                            skipped:
+                              description: skipped are the other pods, by reason.
+                              items:
+                                description: SkippedPods are pods whose usage did
+                                  not count for the same reason.
+                                properties:
+                                  count:
+                                    description: count is the number of these pods.
+                                    format: int32
+                                    type: integer
+                                  names:
+                                    description: names are those of the first three.
+                                    items:
+                                      type: string
+                                    type: array
+                                    x-kubernetes-list-type: atomic
+                                  reason:
+                                    description: reason is Terminating, Pending, NeverReady,
+                                      NoContainer, NoRequest, NoSample, StaleSample
+                                      or WarmingUp.
+                                    type: string
+                                required:
+                                - count
+                                - reason
+                                type: object
+                              type: array
+                              x-kubernetes-list-type: atomic
+                          required:
+                          - measured
+                          type: object
                         raw:
                           description: raw is the number of replicas that the sample
                             needs.
@@ -800,11 +1579,18 @@ spec:
                         rule:
                           description: rule that changed the value last.
                           type: string
+                        sampleTime:
+                          description: sampleTime is when the sample arrived.
+                          format: date-time
+                          type: string
                         stabilized:
                           description: stabilized is bounded after the stabilization
                             windows.
                           format: int32
                           type: integer
+                        target:
+                          description: target is what value is compared with.
+                          type: string
                         tolerated:
                           description: tolerated is raw, or current if that is within
                             the tolerance.
@@ -813,6 +1599,10 @@ spec:
                         validity:
                           description: 'validity of its sample: Valid, ScaleUpOnly
                             or Invalid.'
+                          type: string
+                        value:
+                          description: value is the load per replica, for example
+                            "57%" or "120m". It is empty if the sample is invalid.
                           type: string
                       required:
                       - bounded
@@ -862,6 +1652,11 @@ spec:
               lastSuccessfulScaleTime:
                 description: lastSuccessfulScaleTime is when appliedReplicas was set.
                 format: date-time
+                type: string
+              load:
+                description: |-
+                  load is each metric's value and target at the last decision, for example "57%/60%". While
+                  the replica count stays the same, it is updated at most every 5 minutes.
                 type: string
               observedGeneration:
                 description: observedGeneration is the generation of the spec that

@@ -1,0 +1,307 @@
+package v1alpha1
+
+import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+// MetricType is the source of a metric.
+//
+// +kubebuilder:validation:Enum=Prometheus;Resource;ContainerResource;Pods;Object;External
+type MetricType string
+
+// Sources of metrics. All but Prometheus are those of a HorizontalPodAutoscaler.
+const (
+	// MetricTypePrometheus is a query to a Prometheus endpoint of the operator's configuration.
+	MetricTypePrometheus MetricType = "Prometheus"
+	// MetricTypeResource is the CPU or memory usage of each pod, from metrics.k8s.io.
+	MetricTypeResource MetricType = "Resource"
+	// MetricTypeContainerResource is the CPU or memory usage of one container of each pod.
+	MetricTypeContainerResource MetricType = "ContainerResource"
+	// MetricTypePods is a metric of each pod, from custom.metrics.k8s.io.
+	MetricTypePods MetricType = "Pods"
+	// MetricTypeObject is a metric of one object in the namespace, from custom.metrics.k8s.io.
+	MetricTypeObject MetricType = "Object"
+	// MetricTypeExternal is a metric from external.metrics.k8s.io.
+	MetricTypeExternal MetricType = "External"
+)
+
+// MetricSpec is a metric to scale by: a MetricProfile with a target, or an entry of a
+// HorizontalPodAutoscaler's metrics with a name added.
+//
+// +kubebuilder:validation:XValidation:rule="[has(self.metricProfileRef), has(self.resource), has(self.containerResource), has(self.pods), has(self.object), has(self.external)].exists_one(set, set)",message="set exactly one source: metricProfileRef, resource, containerResource, pods, object or external"
+// +kubebuilder:validation:XValidation:rule="!has(self.type) || self.type == (has(self.resource) ? 'Resource' : has(self.containerResource) ? 'ContainerResource' : has(self.pods) ? 'Pods' : has(self.object) ? 'Object' : has(self.external) ? 'External' : 'Prometheus')",message="does not match the source that is set; correct it, or leave it out",fieldPath=".type"
+// +kubebuilder:validation:XValidation:rule="has(self.metricProfileRef) == has(self.targetPerReplica)",message="is required with metricProfileRef, and allowed only there; the other sources have their own target",fieldPath=".targetPerReplica"
+// +kubebuilder:validation:XValidation:rule="has(self.metricProfileRef) || !has(self.parameters)",message="are for a metric with metricProfileRef; leave them out",fieldPath=".parameters"
+type MetricSpec struct {
+	// name of the metric, unique in this AutoScaler.
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=63
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
+	// +required
+	Name string `json:"name"`
+
+	// type of the source. By default it follows from the field that is set.
+	// +optional
+	Type MetricType `json:"type,omitempty"`
+
+	// metricProfileRef is the name of the MetricProfile with the query. It must allow this
+	// namespace.
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
+	// +optional
+	MetricProfileRef string `json:"metricProfileRef,omitempty"`
+
+	// targetPerReplica is the load that one ready replica can serve, in the unit of the
+	// profile's query. It is a quantity above 0, for example 100, "0.5", 100m, 1k or 512Mi.
+	// +kubebuilder:validation:Type=""
+	// +kubebuilder:validation:XIntOrString
+	// +kubebuilder:validation:MaxLength=21
+	// +kubebuilder:validation:Pattern=`^([1-9][0-9]{0,11}(\.[0-9]{1,6})?|0\.0{0,5}[1-9][0-9]{0,5})([mkMGT]|[KMGT]i)?$`
+	// +kubebuilder:validation:XValidation:rule="type(self) != int || self >= 1 && self <= 999999999999",message="must be above 0 and have at most 12 digits; use a suffix such as T or Ti for more"
+	// +optional
+	TargetPerReplica string `json:"targetPerReplica,omitempty"`
+
+	// resource is the CPU or memory usage of the pods. It needs metrics-server, but no Prometheus.
+	// +optional
+	Resource *ResourceMetricSource `json:"resource,omitempty"`
+
+	// containerResource is the CPU or memory usage of one container of the pods.
+	// +optional
+	ContainerResource *ContainerResourceMetricSource `json:"containerResource,omitempty"`
+
+	// pods is a metric of each pod from the custom metrics API, which the platform must enable.
+	// +optional
+	Pods *PodsMetricSource `json:"pods,omitempty"`
+
+	// object is a metric of one object from the custom metrics API, which the platform must enable.
+	// +optional
+	Object *ObjectMetricSource `json:"object,omitempty"`
+
+	// external is a metric from the external metrics API, which the platform must enable.
+	// +optional
+	External *ExternalMetricSource `json:"external,omitempty"`
+
+	// maxAgeSeconds is the age up to which a sample can scale down, 1 to 3600, but at least
+	// until the next one is due. For a MetricProfile it is the age of the query's result; the
+	// profile's freshness checks the age of the scraped data. Default: 60.
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=3600
+	// +optional
+	MaxAgeSeconds int32 `json:"maxAgeSeconds,omitempty"`
+
+	// parameters are values for the parameters of the profile's query. At most 16, with 1 to
+	// 253 characters each.
+	// +kubebuilder:validation:MaxProperties=16
+	// +kubebuilder:validation:XValidation:rule="self.all(k, size(k) <= 63 && size(self[k]) >= 1 && size(self[k]) <= 253)",message="a name has at most 63 characters, and a value 1 to 253"
+	// +optional
+	Parameters map[string]string `json:"parameters,omitempty"`
+
+	// behavior replaces the whole spec.behavior for this metric.
+	// +optional
+	Behavior *Behavior `json:"behavior,omitempty"`
+}
+
+// SourceType returns the type that follows from the source that is set.
+func (m *MetricSpec) SourceType() MetricType {
+	switch {
+	case m.Resource != nil:
+		return MetricTypeResource
+	case m.ContainerResource != nil:
+		return MetricTypeContainerResource
+	case m.Pods != nil:
+		return MetricTypePods
+	case m.Object != nil:
+		return MetricTypeObject
+	case m.External != nil:
+		return MetricTypeExternal
+	}
+	return MetricTypePrometheus
+}
+
+// SourceTarget returns the target of the source that is set, or nil for a MetricProfile.
+func (m *MetricSpec) SourceTarget() *MetricTarget {
+	switch {
+	case m.Resource != nil:
+		return &m.Resource.Target
+	case m.ContainerResource != nil:
+		return &m.ContainerResource.Target
+	case m.Pods != nil:
+		return &m.Pods.Target
+	case m.Object != nil:
+		return &m.Object.Target
+	case m.External != nil:
+		return &m.External.Target
+	}
+	return nil
+}
+
+// ResourceName is a resource whose usage is measured.
+//
+// +kubebuilder:validation:Enum=cpu;memory
+type ResourceName string
+
+// Resources of a pod.
+const (
+	ResourceCPU    ResourceName = "cpu"
+	ResourceMemory ResourceName = "memory"
+)
+
+// ResourceMetricSource is the usage of a resource by each pod.
+//
+// +kubebuilder:validation:XValidation:rule="self.target.type != 'Value'",message="must be Utilization or AverageValue for a resource",fieldPath=".target.type"
+type ResourceMetricSource struct {
+	// name of the resource.
+	// +required
+	Name ResourceName `json:"name"`
+	// target is a Utilization or an AverageValue.
+	// +required
+	Target MetricTarget `json:"target"`
+}
+
+// ContainerResourceMetricSource is the usage of a resource by one container of each pod.
+//
+// +kubebuilder:validation:XValidation:rule="self.target.type != 'Value'",message="must be Utilization or AverageValue for a resource",fieldPath=".target.type"
+type ContainerResourceMetricSource struct {
+	// name of the resource.
+	// +required
+	Name ResourceName `json:"name"`
+	// container is the name of a container or a native sidecar.
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$`
+	// +required
+	Container string `json:"container"`
+	// target is a Utilization or an AverageValue.
+	// +required
+	Target MetricTarget `json:"target"`
+}
+
+// PodsMetricSource is a metric that has a value for each pod.
+//
+// +kubebuilder:validation:XValidation:rule="self.target.type == 'AverageValue'",message="must be AverageValue for a metric of pods",fieldPath=".target.type"
+type PodsMetricSource struct {
+	// metric is the name and the selector of the metric.
+	// +required
+	Metric MetricIdentifier `json:"metric"`
+	// target is an AverageValue.
+	// +required
+	Target MetricTarget `json:"target"`
+}
+
+// ObjectMetricSource is a metric that describes one object, for example an Ingress.
+//
+// +kubebuilder:validation:XValidation:rule="self.target.type != 'Utilization'",message="must be Value or AverageValue, because only resources have requests",fieldPath=".target.type"
+type ObjectMetricSource struct {
+	// describedObject is an object in the AutoScaler's namespace.
+	// +required
+	DescribedObject ObjectReference `json:"describedObject"`
+	// metric is the name and the selector of the metric.
+	// +required
+	Metric MetricIdentifier `json:"metric"`
+	// target is a Value or an AverageValue.
+	// +required
+	Target MetricTarget `json:"target"`
+}
+
+// ExternalMetricSource is a metric that belongs to no object, for example the length of a queue.
+// The values of all its series are added up.
+//
+// +kubebuilder:validation:XValidation:rule="self.target.type != 'Utilization'",message="must be Value or AverageValue, because only resources have requests",fieldPath=".target.type"
+type ExternalMetricSource struct {
+	// metric is the name and the selector of the metric.
+	// +required
+	Metric MetricIdentifier `json:"metric"`
+	// target is a Value or an AverageValue.
+	// +required
+	Target MetricTarget `json:"target"`
+}
+
+// ObjectReference names an object in the AutoScaler's namespace.
+type ObjectReference struct {
+	// apiVersion of the object.
+	// +kubebuilder:validation:MaxLength=317
+	// +optional
+	APIVersion string `json:"apiVersion,omitempty"`
+	// kind of the object. A Namespace is always the AutoScaler's own.
+	// +kubebuilder:validation:MaxLength=63
+	// +required
+	Kind string `json:"kind"`
+	// name of the object.
+	// +kubebuilder:validation:MaxLength=253
+	// +required
+	Name string `json:"name"`
+}
+
+// MetricIdentifier names a metric of the custom or the external metrics API.
+type MetricIdentifier struct {
+	// name of the metric.
+	// +kubebuilder:validation:MaxLength=512
+	// +required
+	Name string `json:"name"`
+	// selector narrows the metric down by its labels.
+	// +optional
+	Selector *metav1.LabelSelector `json:"selector,omitempty"`
+}
+
+// MetricTargetType is what a target is compared with.
+//
+// +kubebuilder:validation:Enum=Utilization;Value;AverageValue
+type MetricTargetType string
+
+// Types of targets.
+const (
+	// TargetUtilization is the usage of the pods as a percentage of their requests.
+	TargetUtilization MetricTargetType = "Utilization"
+	// TargetValue is the metric's value itself.
+	TargetValue MetricTargetType = "Value"
+	// TargetAverageValue is the metric's value per pod.
+	TargetAverageValue MetricTargetType = "AverageValue"
+)
+
+// MetricTarget is the value at which a metric should be kept.
+//
+// +kubebuilder:validation:XValidation:rule="self.type == 'Utilization' ? has(self.averageUtilization) : self.type == 'Value' ? has(self.value) : has(self.averageValue)",message="set the field that type names: averageUtilization for Utilization, value for Value, averageValue for AverageValue"
+type MetricTarget struct {
+	// type selects the field that is used.
+	// +required
+	Type MetricTargetType `json:"type"`
+	// value is the target for type Value.
+	// +optional
+	Value Quantity `json:"value,omitempty"`
+	// averageValue is the target per pod for type AverageValue.
+	// +optional
+	AverageValue Quantity `json:"averageValue,omitempty"`
+	// averageUtilization is the target for type Utilization, as a percentage of the requests.
+	// +kubebuilder:validation:Minimum=1
+	// +optional
+	AverageUtilization int32 `json:"averageUtilization,omitempty"`
+}
+
+// Quantity is a number above 0 with an optional suffix, for example 100, "0.5", 100m, 1k or 512Mi.
+// Unlike a Kubernetes quantity it has no exponent.
+//
+// +kubebuilder:validation:Type=""
+// +kubebuilder:validation:XIntOrString
+// +kubebuilder:validation:Pattern=`^([1-9][0-9]{0,11}(\.[0-9]{1,6})?|0\.0{0,5}[1-9][0-9]{0,5})([mkMGT]|[KMGT]i)?$`
+// +kubebuilder:validation:XValidation:rule="type(self) != int || self >= 1 && self <= 999999999999",message="must be above 0 and have at most 12 digits; use a suffix such as T or Ti for more"
+type Quantity string
+
+// MetricsAPIs are the metrics APIs that the platform has enabled in addition to metrics.k8s.io.
+// They are off by default, because no MetricProfile limits what a tenant reads through them.
+//
+// +kubebuilder:object:generate=false
+type MetricsAPIs struct {
+	// Custom enables metrics of the types Pods and Object.
+	Custom bool `yaml:"custom"`
+	// External enables metrics of the type External.
+	External bool `yaml:"external"`
+}
+
+// MissingFor returns the configuration key that must be set for a type of metric, or "" if the
+// type can be used.
+func (m MetricsAPIs) MissingFor(t MetricType) string {
+	switch {
+	case !m.Custom && (t == MetricTypePods || t == MetricTypeObject):
+		return "metricsAPIs.custom"
+	case !m.External && t == MetricTypeExternal:
+		return "metricsAPIs.external"
+	}
+	return ""
+}

@@ -1,0 +1,101 @@
+package scaling
+
+import (
+	"math"
+	"time"
+)
+
+// Average returns the mean load of the measured pods in the unit of the target, and their number.
+func (l *PodLoad) Average() (load float64, pods int32) {
+	return l.average(math.MaxInt32, false)
+}
+
+// average is the mean load of up to limit of the busiest measured pods, weighted by their requests.
+func (l *PodLoad) average(limit int32, readyOnly bool) (load float64, pods int32) {
+	var sum, weight float64
+	for _, g := range l.Measured {
+		if readyOnly && !g.Ready {
+			continue
+		}
+		n := min(g.Count, limit-pods)
+		sum += float64(n) * g.Weight * g.Load
+		weight += float64(n) * g.Weight
+		pods += n
+	}
+	if pods == 0 {
+		return 0, 0
+	}
+	return sum / weight, pods
+}
+
+// provenNeed is the number of replicas that the busiest pods prove to be needed. It never counts more
+// pods than the workload asks for, so the surge of a rollout adds nothing:
+//
+//	up = ratio(the Replicas busiest measured pods) * min(measured, Replicas)
+//
+// For memory, the ratio is that of all measured pods.
+func (m *Metric) provenNeed(l *PodLoad) float64 {
+	load, pods := l.average(l.Replicas, false)
+	if m.PerPod.Memory {
+		load, _ = l.Average()
+	}
+	return load / m.TargetPerReplica * float64(pods)
+}
+
+// podNeed is the number of replicas that the pods need. With running = measured and unmeasured pods,
+// and known = measured pods that are Ready:
+//
+//	down = ratio(known) * known + (running - known) * max(1, 100/target)    absolute target: * 1
+//
+//	need = up                          if up > current
+//	     = current * down / running    if down >= (1-ToleranceDown) * running, which the tolerance keeps
+//	     = down                        otherwise
+//
+// Only up can exceed current. So replicas are removed only if the running pods have room to spare
+// even when every pod that nothing is known about uses its whole request.
+//
+// sharedBy is the count when the oldest sample began. If replicas were removed since then, the samples
+// do not show the load that the remaining pods have taken over, and down is raised in proportion.
+// Otherwise each scale-down would cause the next.
+//
+// current differs from l.Replicas for a simulated count, that of a dry run or the one without a forecast.
+func (m *Metric) podNeed(l *PodLoad, current int32, sharedBy int64) float64 {
+	replicas, highest := float64(l.Replicas), float64(min(l.Replicas, current))
+	if up := m.provenNeed(l); up > highest {
+		return up
+	}
+	load, known := l.average(math.MaxInt32, true)
+	_, measured := l.Average()
+	running := measured + l.Unmeasured
+	perUnknown := 1.0
+	if m.PerPod.RelativeToRequest {
+		perUnknown = max(1, 100/m.TargetPerReplica)
+	}
+	down := load/m.TargetPerReplica*float64(known) + float64(running-known)*perUnknown
+	if down >= (1-m.Behavior.ToleranceDown)*float64(running) {
+		down = max(down, replicas*down/float64(running))
+	}
+	if current == l.Replicas && sharedBy > int64(current) {
+		down *= float64(sharedBy) / float64(current)
+	}
+	return min(highest, down)
+}
+
+// age is the time since the oldest sample began, 0 if that is not known.
+func (l *PodLoad) age(now time.Time) time.Duration {
+	if l.Since.IsZero() {
+		return 0
+	}
+	return now.Sub(l.Since)
+}
+
+// isValid reports whether there is a measured pod, and no number that would poison the arithmetic.
+func (l *PodLoad) isValid() bool {
+	for _, g := range l.Measured {
+		if g.Count <= 0 || !isLoad(g.Load) || !isLoad(g.Weight) || g.Weight == 0 {
+			return false
+		}
+	}
+	load, measured := l.Average()
+	return measured > 0 && isLoad(load) && l.Replicas > 0 && l.Unmeasured >= 0
+}
