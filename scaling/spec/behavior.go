@@ -101,4 +101,3 @@ func setTolerance(to *float64, name, share string) error {
 	*to = value
 	return nil
 }
-
