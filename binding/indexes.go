@@ -35,7 +35,9 @@ func IndexProfiles(obj client.Object) []string {
 	}
 	var names []string
 	for i := range a.Spec.Metrics {
-		names = append(names, a.Spec.Metrics[i].MetricProfileRef)
+		if name := a.Spec.Metrics[i].MetricProfileRef; name != "" {
+			names = append(names, name)
+		}
 	}
 	return names
 }

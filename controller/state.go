@@ -41,6 +41,7 @@ type state struct {
 	sampled [scaling.MaxMetrics]struct {
 		count
 		value float64
+		ready int32
 	}
 
 	// shadow is the count of a dry run; nil where there is none.
@@ -49,6 +50,7 @@ type state struct {
 	event *scaleEvent
 
 	forecast    forecastState
+	effect      effectState
 	observation observation
 }
 

@@ -56,7 +56,7 @@ func (r *Reconciler) findTarget(ctx context.Context, e *evaluation) (bool, error
 		t.missing, t.message = v1alpha1.ReasonTargetTerminating, fmt.Sprintf("Deployment %q is being deleted", d.Name)
 	}
 	if t.missing != "" {
-		r.Sampler.Unsubscribe(subscriber(nameOf(e.autoScaler)))
+		r.unsubscribe(nameOf(e.autoScaler))
 		e.state.contention = nil
 		return true, nil
 	}

@@ -31,6 +31,8 @@ type AutoScalerValidator struct {
 	Managers     ManagerFinder
 	Limits       v1alpha1.Limits
 	Defaults     v1alpha1.Defaults
+	// MetricsAPIs are the optional metrics APIs that the platform has enabled.
+	MetricsAPIs v1alpha1.MetricsAPIs
 	// Rules of the platform, or nil.
 	Rules *rules.Set
 	// Access reviews takeovers of replica counts; nil: they need no permission.
