@@ -21,6 +21,7 @@ func answerSections() []section {
 		{"value", valueRows()},
 		{"warnings", warningRows()},
 		{"`series: PerTarget`", targetRows()},
+		{"`perPod`", podRows()},
 		{"backlog", backlogRows()},
 		{"freshness query", freshnessRows()},
 	}
@@ -206,9 +207,19 @@ func valueRows() []response {
 
 func warningRows() []response {
 	const partial = prometheus.ReasonPartialResponse
+	const notACounter = `PromQL info: metric might not be a counter, name does not end in _total/_sum/_count/_bucket: "requests" (1:10)`
 	return []response{
 		{name: "`warnings`", set: func(s *server) { s.Value(7); s.Warnings("No StoreAPIs matched for this query") }, want: partial},
 		{name: "`infos`", set: func(s *server) { s.Value(7); s.Infos("PromQL info: metric might not be a counter") }},
+		{name: "`PromQL info:` in `warnings` (Thanos, Prometheus 2.48 to 2.53)", set: func(s *server) {
+			s.Value(7)
+			s.Warnings(notACounter, "remote query warning (10.0.0.1:10901): "+notACounter)
+		}},
+		{name: "`PromQL info:` and another warning", set: func(s *server) { s.Value(7); s.Warnings(notACounter, "a store is away") }, want: partial},
+		{name: "`PromQL warning:`", set: func(s *server) {
+			s.Value(7)
+			s.Warnings("PromQL warning: encountered a mix of histograms and floats for aggregation")
+		}, want: partial},
 		{name: "`warnings` and `infos`", set: func(s *server) { s.Value(7); s.Warnings("w"); s.Infos("i") }, want: partial},
 		{name: "`isPartial` (VictoriaMetrics)", set: body(`{"status":"success","isPartial":true,"data":{"resultType":"scalar","result":[1795953600,"7"]}}`), want: partial},
 		{name: "`warnings` and no series", set: func(s *server) { s.Empty(); s.Warnings("w") }, want: prometheus.ReasonNoData},
@@ -247,6 +258,34 @@ func targetRows() []response {
 		if rows[i].change == nil {
 			rows[i].change = perTarget
 		}
+	}
+	return rows
+}
+
+func podRows() []response {
+	const (
+		first  = `{"metric":{"pod":"web-1"},"value":[$t,"7"]}`
+		second = `{"metric":{"pod":"web-2"},"value":[$t,"9"]}`
+		nan    = `{"metric":{"pod":"web-3"},"value":[$t,"NaN"]}`
+		bare   = `{"metric":{},"value":[$t,"8"]}`
+		kind   = prometheus.ReasonUnexpectedResultType
+	)
+	rows := []response{
+		{name: "a series for each pod", set: body(vectorBody(first, second))},
+		{name: "`NaN` for one pod (it is unmeasured)", set: body(vectorBody(first, nan))},
+		{name: "two series for one pod (it is unmeasured)", set: body(vectorBody(first, second, second))},
+		{name: "`NaN` for every pod", set: body(vectorBody(nan)), want: scaling.ReasonInvalidValue},
+		{name: "two series for every pod", set: body(vectorBody(first, first)), want: prometheus.ReasonDuplicateSeries},
+		{name: "no series, even with `onEmpty: Zero`", set: body(vectorBody()), want: prometheus.ReasonNoData},
+		{name: "only series without the pod label", set: body(vectorBody(bare)), want: prometheus.ReasonNoData},
+		{name: "a scalar", set: func(s *server) { s.Scalar("7") }, want: kind, query: kind},
+		{
+			name: "`warnings`", want: prometheus.ReasonPartialResponse,
+			set: body(strings.Replace(vectorBody(first), "{", `{"warnings":["w"],`, 1)),
+		},
+	}
+	for i := range rows {
+		rows[i].change = func(m *prometheus.MetricQuery) { m.PodLabel, m.OnEmptyZero = "pod", true }
 	}
 	return rows
 }

@@ -102,9 +102,12 @@ func (c *Client) runQuery(ctx context.Context, q *Query, subscribed func(target)
 	if ok && q.IsPast() {
 		e.runPast(ctx, q, subscribed, r)
 	}
+	sent, others := q, *q
+	others.PodLabel = "" // only the load has a series per pod
 	for i, expr := range []string{q.Load, q.Pods, q.ArrivalRate, q.Freshness} {
 		if ok && !q.IsPast() && expr != "" && (i == loadExpr || r.of[loadExpr].reason == "") {
-			r.of[i] = e.runExpression(ctx, q, expr, subscribed)
+			r.of[i] = e.runExpression(ctx, sent, expr, subscribed)
+			sent = &others
 		}
 	}
 	r.arrived = c.now()

@@ -27,6 +27,9 @@ type result struct {
 	// detail is the server's own text, which only the operator's log may have.
 	detail string
 
+	// retryAfter is how long the server has asked not to be queried.
+	retryAfter time.Duration
+
 	// clockOffset is how far the server's clock is ahead, 0 where it is right.
 	clockOffset time.Duration
 
@@ -35,10 +38,19 @@ type result struct {
 	// targets has a point for each target. truncated: some were left out.
 	targets   map[target]point
 	truncated bool
+	// pods takes the place of targets in the result of a per-pod query.
+	pods *podResult
 }
 
 // target is the Deployment that a series is for, empty in a result for one target.
 type target struct{ namespace, name string }
+
+func (t target) String() string {
+	if t == (target{}) {
+		return ""
+	}
+	return t.namespace + "/" + t.name
+}
 
 // point is one series' sample, with the server's time.
 type point struct {
@@ -64,7 +76,7 @@ const (
 type envelope struct {
 	Status    string          `json:"status"`
 	ErrorType apiv1.ErrorType `json:"errorType"`
-	Error     string          `json:"error"`
+	Error     errorText       `json:"error"`
 	Warnings  []string        `json:"warnings"`
 	// IsPartial is how VictoriaMetrics marks an incomplete result.
 	IsPartial bool `json:"isPartial"`
@@ -72,6 +84,21 @@ type envelope struct {
 		ResultType string          `json:"resultType"`
 		Result     json.RawMessage `json:"result"`
 	} `json:"data"`
+}
+
+// errorText is a string in Prometheus' own responses. The gateways of cloud services send an object
+// with a message.
+type errorText string
+
+// UnmarshalJSON implements json.Unmarshaler. Any other shape has no text.
+func (t *errorText) UnmarshalJSON(raw []byte) error {
+	var object struct {
+		Message string `json:"message"`
+	}
+	if json.Unmarshal(raw, &object.Message) == nil || json.Unmarshal(raw, &object) == nil {
+		*t = errorText(object.Message)
+	}
+	return nil
 }
 
 // series is one element of a vector.
@@ -88,14 +115,15 @@ func decode(code int, body []byte, q *Query, subscribed func(target) bool) (*res
 	err := json.Unmarshal(body, &e)
 	switch {
 	case code/100 != 2, err == nil && e.Status == "error":
-		return nil, statusError(code, e.ErrorType, e.Error)
+		// A proxy in front of the server explains itself in plain text, or in JSON of its own.
+		return nil, statusError(code, e.ErrorType, cmp.Or(string(e.Error), shorten(string(body[:min(len(body), maxDetail)]), maxDetail)))
 	case err != nil:
 		return nil, malformed("the answer is not the JSON of the Prometheus API")
 	case e.Status != "success":
 		return nil, malformed("the answer has no status of the Prometheus API")
 	}
 	r := &result{}
-	if len(e.Warnings) > 0 {
+	if e.Warnings = slices.DeleteFunc(e.Warnings, promQLInfo.MatchString); len(e.Warnings) > 0 {
 		// Servers send warnings in no fixed order, and the message must be stable.
 		r.message, r.detail = problemKind(slices.Min(e.Warnings)), detail(strings.Join(e.Warnings, "\n"))
 	} else if e.IsPartial {
@@ -105,7 +133,7 @@ func decode(code int, body []byte, q *Query, subscribed func(target) bool) (*res
 	case kind == model.ValVector.String() && !q.IsPast(), kind == model.ValMatrix.String() && q.IsPast():
 		err = r.readVector(e.Data.Result, q, subscribed)
 		return r, err
-	case kind == model.ValScalar.String() && q.Series.single():
+	case kind == model.ValScalar.String() && q.Series.single() && !q.isPerPod():
 		p, err := readPoint(e.Data.Result)
 		r.targets = map[target]point{{}: p}
 		return r, err
@@ -132,19 +160,32 @@ func (r *result) readVector(raw json.RawMessage, q *Query, subscribed func(targe
 		if err != nil {
 			return err
 		}
-		t := target{s.Metric[q.Series.Namespace], s.Metric[q.Series.Target]}
+		t, named := s.target(q)
 		_, known := r.targets[t]
 		switch {
-		case !q.Series.single() && (t.namespace == "" || t.name == ""): // it is for no target
+		case !named:
 		case known:
 			r.targets[t] = point{kind: duplicate}
-		case len(r.targets) >= cmp.Or(q.MaxSeries, DefaultMaxSeries) && !subscribed(t):
+		case !q.isPerPod() && len(r.targets) >= cmp.Or(q.MaxSeries, DefaultMaxSeries) && !subscribed(t):
 			r.truncated = true // one workload with many series cannot displace others
 		default:
 			r.targets[t] = p
 		}
 	}
 	return nil
+}
+
+// target returns what a series is for. named is false if it lacks the labels that say so.
+func (s *series) target(q *Query) (t target, named bool) {
+	switch {
+	case q.isPerPod():
+		t = target{name: s.Metric[q.PodLabel]}
+		return t, t.name != ""
+	case q.Series.single():
+		return target{}, true
+	}
+	t = target{s.Metric[q.Series.Namespace], s.Metric[q.Series.Target]}
+	return t, t.namespace != "" && t.name != ""
 }
 
 func (s *series) point() (point, error) {

@@ -4,10 +4,9 @@
 // arrival rate, and whether the source of both is fresh. A [Sampler] sends all of them together, once
 // per interval, and keeps the samples. Evaluations read them and never wait for the network.
 //
-//	sampler.go   subscriptions, and when queries are sent
-//	slots.go     how many run at once, and whose is next
+//	sampler.go   this source for package sampler, which decides when queries are sent
 //	request.go   the request to Prometheus; decode.go its response, failure.go its errors
-//	evaluate.go  from a response to a sample: Valid, ScaleUpOnly or Invalid
+//	evaluate.go  from a response to a sample: Valid, ScaleUpOnly or Invalid; pods.go for one per pod
 //	promql.go    validation of a MetricProfile's queries; template.go their placeholders
 //
 // Missing data is never a load of 0. A load that may be higher is ScaleUpOnly: it never removes

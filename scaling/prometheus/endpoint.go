@@ -12,7 +12,7 @@ import (
 const (
 	// DefaultMaxResponseBytes bounds a response. One sample has some hundred bytes.
 	DefaultMaxResponseBytes = 1 << 20
-	// defaultPerTargetBytes replaces it for a query for many targets: about 150,000 series.
+	// defaultPerTargetBytes replaces it for a query for many targets or pods: about 150,000 series.
 	defaultPerTargetBytes = 16 << 20
 	// MaxMaxResponseBytes is the largest limit that an endpoint may set.
 	MaxMaxResponseBytes = 64 << 20

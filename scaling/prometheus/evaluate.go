@@ -7,6 +7,9 @@ import (
 	"example.com/platform/autoscale-operator/scaling"
 )
 
+// checkLabels is the first advice for a result without series, which is most often due to a typo.
+const checkLabels = "check that its metric name, labels and parameters match the series in Prometheus"
+
 // evaluate returns the metric's sample. A doubtful load may be too low, so it is used to
 // scale up only. An arrival rate or a source that is unknown makes the load doubtful.
 func (m *MetricQuery) evaluate(r *results) scaling.Sample {
@@ -67,6 +70,9 @@ func (m *MetricQuery) value(r *result, emptyIsZero bool) scaling.Sample {
 	if r.reason != "" {
 		return scaling.Sample{Reason: r.reason, Message: r.message}
 	}
+	if r.pods != nil {
+		return m.usage(r)
+	}
 	p, problem := m.selectPoint(r, emptyIsZero)
 	if problem.Reason != "" {
 		return problem
@@ -87,10 +93,11 @@ func (m *MetricQuery) selectPoint(r *result, emptyIsZero bool) (p point, problem
 	case !found && emptyIsZero && (r.count == 0 || len(r.targets) > 0):
 		p.at = r.arrived.Add(r.clockOffset)
 	case !found && single:
-		problem = r.sample(scaling.Invalid, ReasonNoData, "the query matched no series; where that means zero load, set the profile's onEmpty to Zero")
+		problem = r.sample(scaling.Invalid, ReasonNoData, "the query matched no series; %s. "+
+			"Only if they are right and the series disappears without load, set the profile's onEmpty to Zero", checkLabels)
 	case !found:
-		problem = r.sample(scaling.Invalid, ReasonNoData, "the query returned no series whose labels %s and %s name this Deployment",
-			m.Series.Namespace, m.Series.Target)
+		problem = r.sample(scaling.Invalid, ReasonNoData, "the query returned no series whose labels %s and %s name this Deployment; %s",
+			m.Series.Namespace, m.Series.Target, checkLabels)
 	case p.kind == duplicate && single:
 		problem = r.sample(scaling.Invalid, ReasonMultipleSeries, "the query returned %d series; aggregate them into one, for example with sum()", r.count)
 	case p.kind == duplicate:

@@ -9,6 +9,7 @@ import (
 	"net"
 	"net/http"
 	"syscall"
+	"time"
 
 	apiv1 "github.com/prometheus/client_golang/api/prometheus/v1"
 	"golang.org/x/oauth2"
@@ -16,7 +17,10 @@ import (
 
 // queryError is why a query has no result. Users can read the message, and the operator's log
 // has the detail.
-type queryError struct{ reason, message, detail string }
+type queryError struct {
+	reason, message, detail string
+	retryAfter              time.Duration
+}
 
 func (e *queryError) Error() string { return e.message }
 
@@ -55,7 +59,7 @@ func (e *endpointClient) failure(ctx context.Context, q *Query, err error) *resu
 	default:
 		known = transportError(err)
 	}
-	return &result{reason: known.reason, message: fmt.Sprintf("endpoint %q: %s", e.name, known.message), detail: known.detail}
+	return &result{reason: known.reason, message: fmt.Sprintf("endpoint %q: %s", e.name, known.message), detail: known.detail, retryAfter: known.retryAfter}
 }
 
 // transportError explains an error of the network. Its own text has addresses.

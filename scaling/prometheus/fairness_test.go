@@ -16,7 +16,7 @@ import (
 func TestQueriesThatTimeOutDelayNoOthers(t *testing.T) {
 	// Slow queries may take the slots that are idle, and keep them for one timeout.
 	const onTime, oneTimeoutLate = interval + time.Second, interval + DefaultTimeout + time.Second
-	// Queries count as slow after two timeouts each, in the four slots of their profile.
+	// Queries count as slow after two timeouts each.
 	const others, twoRounds = 900, 5 * time.Minute
 	for name, c := range map[string]struct {
 		slow           func(q *MetricQuery, i int)
@@ -33,7 +33,7 @@ func TestQueriesThatTimeOutDelayNoOthers(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				e := newEnv(t)
 				next := 0.0
-				e.opts.Jitter = func() float64 { next += 0.618034; return next - float64(int(next)) }
+				e.jitter = func() float64 { next += 0.618034; return next - float64(int(next)) }
 				e.main.delay = func(expr string) time.Duration {
 					if expr[0] == 's' {
 						return time.Hour
@@ -69,10 +69,10 @@ func TestQueriesThatTimeOutDelayNoOthers(t *testing.T) {
 	}
 }
 
-// TestNamespacesWaitEquallyLongWhereThereAreTooManyQueries needs 90 s of four slots every 15 s.
+// TestNamespacesWaitEquallyLongWhereThereAreTooManyQueries needs 180 s of eight slots every 15 s.
 func TestNamespacesWaitEquallyLongWhereThereAreTooManyQueries(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		const namespaces, answer = 900, 100 * time.Millisecond
+		const namespaces, answer = 900, 200 * time.Millisecond
 		e := newEnv(t)
 		e.main.delay = func(string) time.Duration { return answer }
 		for i := range namespaces {
@@ -88,7 +88,69 @@ func TestNamespacesWaitEquallyLongWhereThereAreTooManyQueries(t *testing.T) {
 				longest = max(longest, times[k+1]-times[k])
 			}
 		}
-		turn := namespaces * answer / (DefaultMaxConcurrentQueries / 2)
+		turn := namespaces * answer / DefaultMaxConcurrentQueries
 		assert.LessOrEqual(t, longest, turn+interval)
 	})
+}
+
+func TestSampler(t *testing.T) {
+	const slow, healthy = 60, 100
+	for name, c := range map[string]struct{ slowNamespaces, healthyNamespaces int }{
+		"slow queries in 4 namespaces delay no others in one":       {4, 1},
+		"slow queries in 4 namespaces delay no others in 100":       {4, healthy},
+		"slow queries in 60 namespaces delay no others in one":      {slow, 1},
+		"slow queries in 60 namespaces delay no others in the same": {slow, 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				e := newEnv(t)
+				next := 0.0
+				e.jitter = func() float64 { next += 0.618034; return next - float64(int(next)) }
+				e.main.delay = func(expr string) time.Duration {
+					if expr[0] == 's' {
+						return 3 * time.Second
+					}
+					return 50 * time.Millisecond
+				}
+				subscribe := func(expr, namespace string) {
+					e.Subscribe(Subscriber(expr), interval, load(expr, func(q *MetricQuery) { q.Tenant = namespace }))
+				}
+				for i := range slow {
+					subscribe(fmt.Sprint("s", i), fmt.Sprint("slow", i%c.slowNamespaces))
+				}
+				for i := range healthy {
+					namespace := fmt.Sprint("slow", i%c.slowNamespaces)
+					if c.healthyNamespaces > 0 {
+						namespace = fmt.Sprint("healthy", i%c.healthyNamespaces)
+					}
+					subscribe(fmt.Sprint("q", i), namespace)
+				}
+				e.start(t)
+				pass(time.Minute)
+				e.main.set(func(f *fakeAPI) { clear(f.asked) })
+				pass(10 * time.Minute)
+
+				t.Logf("longest time between two queries: healthy %s, slow %s", e.main.longestGap(t, "q", healthy), e.main.longestGap(t, "s", slow))
+				assert.LessOrEqual(t, e.main.longestGap(t, "q", healthy), interval+time.Second)
+				slotsForSlow := float64(e.main.count()-40*healthy) * 3 / 600
+				assert.InDelta(t, DefaultMaxConcurrentQueries-1, slotsForSlow, 0.25, "idle slots are lent")
+			})
+		})
+	}
+}
+
+// longestGap is the longest time between two requests for one of n numbered expressions.
+func (f *fakeAPI) longestGap(t *testing.T, prefix string, n int) time.Duration {
+	t.Helper()
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	longest := time.Duration(0)
+	for i := range n {
+		times := f.asked[fmt.Sprint(prefix, i)]
+		require.Greater(t, len(times), 1)
+		for k := range times[1:] {
+			longest = max(longest, times[k+1]-times[k])
+		}
+	}
+	return longest
 }

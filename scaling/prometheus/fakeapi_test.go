@@ -107,6 +107,7 @@ func (f *fakeAPI) count() int {
 type env struct {
 	*Sampler
 	main, other *fakeAPI
+	jitter      func() float64
 
 	mu       sync.Mutex
 	woken    map[Subscriber]int
@@ -117,7 +118,7 @@ type env struct {
 
 func newEnv(tb testing.TB, changes ...func(*Endpoint)) *env {
 	tb.Helper()
-	e := &env{woken: map[Subscriber]int{}, failed: map[Subscriber]int{}}
+	e := &env{woken: map[Subscriber]int{}, failed: map[Subscriber]int{}, jitter: func() float64 { return 0 }}
 	endpoints := []Endpoint{{Name: "main", URL: "http://main"}, {Name: "other", URL: "http://other"}}
 	for _, change := range changes {
 		change(&endpoints[0])
@@ -132,7 +133,7 @@ func newEnv(tb testing.TB, changes ...func(*Endpoint)) *env {
 		client.endpoints[name].http.Transport = *api
 	}
 	e.Sampler = NewSampler(client, SamplerOptions{
-		Clock: realClock{}, Jitter: func() float64 { return 0 },
+		Clock: realClock{}, Jitter: func() float64 { return e.jitter() },
 		Observe: func(profile, endpoint, reason string, took time.Duration) {
 			e.mu.Lock()
 			defer e.mu.Unlock()

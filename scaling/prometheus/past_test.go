@@ -78,7 +78,7 @@ func TestThePastIsMovedToTodayAndGapsAreNotKnown(t *testing.T) {
 func TestThePastIsQueriedSeldomAndNeverAwaited(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		e := withPast(t)
-		e.opts.Jitter = func() float64 { return 0.5 }
+		e.jitter = func() float64 { return 0.5 }
 		e.Subscribe("b", interval, load("other", past))
 		pass(2 * time.Second)
 		samples, _, ready := e.Samples("b", time.Now())
@@ -188,7 +188,7 @@ func TestQueriesForThePastDelayNoSamples(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		e := newEnv(t)
 		next := 0.0
-		e.opts.Jitter = func() float64 { next += 0.618034; return next - float64(int(next)) }
+		e.jitter = func() float64 { next += 0.618034; return next - float64(int(next)) }
 		e.main.delay = func(expr string) time.Duration {
 			if strings.Contains(expr, "[8d") {
 				return 4 * time.Second

@@ -29,6 +29,8 @@ type QueryLimits struct {
 	Parameters []string
 	// Series are the labels of a result for many targets. Such a query has no placeholders.
 	Series SeriesLabels
+	// PodLabel is set for a query with one series per pod, and is the label with the pod's name.
+	PodLabel string
 }
 
 const (
@@ -133,7 +135,7 @@ func CheckPattern(pattern string) error {
 	return nil
 }
 
-// result checks that the query returns one number, or one for each target.
+// result checks that the query returns one number, or one for each target or pod.
 func (c *queryCheck) result(expr parser.Expr) {
 	switch expr.Type() {
 	case parser.ValueTypeVector, parser.ValueTypeScalar:
@@ -141,6 +143,9 @@ func (c *queryCheck) result(expr parser.Expr) {
 		c.failf("the result is a range of samples, not one number; put a function around it, such as rate() or max_over_time()")
 	default:
 		c.failf("the result is a %s, not a number", expr.Type())
+	}
+	if label := c.limits.PodLabel; label != "" && lacks(unscaled(expr), label) {
+		c.failf("the result has no label %q, which names the pod of a series; group by it, as in sum by (%s) (…)", label, label)
 	}
 	if c.limits.Series.single() {
 		return

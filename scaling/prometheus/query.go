@@ -41,6 +41,11 @@ type Query struct {
 	// Series are the labels that name the target of a series. The zero value is for a
 	// query whose result is one series.
 	Series SeriesLabels
+	// PodLabel is set if Load returns one series per pod, and is the label with the pod's name. The
+	// sample then has a Usage instead of a Value.
+	PodLabel string
+	// PodWindow is the span of time that each of those series covers.
+	PodWindow time.Duration
 }
 
 // SeriesLabels are the names of the labels with a target's namespace and Deployment.
@@ -49,6 +54,8 @@ type SeriesLabels struct {
 }
 
 func (l SeriesLabels) single() bool { return l == SeriesLabels{} }
+
+func (q *Query) isPerPod() bool { return q.PodLabel != "" && !q.IsPast() }
 
 func (q *Query) timeout() time.Duration { return cmp.Or(q.Timeout, DefaultTimeout) }
 

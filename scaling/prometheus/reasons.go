@@ -7,7 +7,7 @@ const (
 	ReasonNoData = "NoData"
 	// ReasonMultipleSeries: the query returned more than one series.
 	ReasonMultipleSeries = "MultipleSeries"
-	// ReasonDuplicateSeries: a result for many targets has several series for this one.
+	// ReasonDuplicateSeries: the result has several series for this target, or for each pod.
 	ReasonDuplicateSeries = "DuplicateSeries"
 	// ReasonHistogramSample: the sample is a native histogram, not a number.
 	ReasonHistogramSample = "HistogramSample"

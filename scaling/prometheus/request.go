@@ -3,12 +3,15 @@ package prometheus
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
 	"net/url"
 	"strings"
 	"time"
+
+	"example.com/platform/autoscale-operator/scaling/sampler"
 )
 
 // runExpression sends one expression and returns by the query's timeout at the latest.
@@ -22,6 +25,9 @@ func (e *endpointClient) runExpression(ctx context.Context, q *Query, expr strin
 	}
 	r.endpoint, r.arrived = e.name, e.now()
 	r.took = r.arrived.Sub(sent)
+	if q.isPerPod() && err == nil {
+		r.pods, r.targets = r.readPods(q.PodWindow), nil
+	}
 	return r
 }
 
@@ -29,6 +35,7 @@ type response struct {
 	status      int
 	body        []byte
 	clockOffset time.Duration
+	retryAfter  time.Duration
 }
 
 // run sends a query by POST, as queries can be longer than an address, and by GET where a server
@@ -47,6 +54,9 @@ func (e *endpointClient) run(ctx context.Context, q *Query, expr string, subscri
 		return nil, err
 	}
 	r, err := decode(resp.status, resp.body, q, subscribed)
+	if known, ok := errors.AsType[*queryError](err); ok {
+		known.retryAfter = resp.retryAfter
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -86,13 +96,13 @@ func (e *endpointClient) send(ctx context.Context, method, form string, limit in
 	case size > limit && resp.StatusCode/100 == 2: // an error is known by its status
 		return nil, &queryError{reason: ReasonResponseTooLarge, message: fmt.Sprintf("the answer is larger than %d bytes", limit)}
 	}
-	return &response{resp.StatusCode, body, clockOffset(resp.Header, sent, received)}, nil
+	return &response{resp.StatusCode, body, clockOffset(resp.Header, sent, received), sampler.RetryAfter(resp, received)}, nil
 }
 
 // limit returns the size of the largest body: the query's, but never more than the endpoint's.
 func (e *endpointClient) limit(q *Query) int64 {
 	byDefault := int64(defaultPerTargetBytes)
-	if q.Series.single() {
+	if q.Series.single() && !q.isPerPod() {
 		byDefault = DefaultMaxResponseBytes
 	}
 	return min(cmp.Or(q.MaxResponseBytes, e.maxBytes, byDefault), cmp.Or(e.maxBytes, MaxMaxResponseBytes))

@@ -2,28 +2,22 @@ package prometheus
 
 import (
 	"context"
-	"slices"
-	"sync"
+	"fmt"
 	"time"
 
 	"example.com/platform/autoscale-operator/scaling"
+	"example.com/platform/autoscale-operator/scaling/sampler"
 )
 
-const (
-	// FirstWithin is the time in which a new query is first sent.
-	FirstWithin = 2 * time.Second
-	// tick is how often the sampler looks for queries that are due.
-	tick = 250 * time.Millisecond
+// FirstWithin is the time in which a new query is first sent.
+const FirstWithin = sampler.FirstWithin
+
+type (
+	// Subscriber identifies an AutoScaler, such as "namespace/name".
+	Subscriber = sampler.Subscriber
+	// Clock is the time and the waiting of the sampler.
+	Clock = sampler.Clock
 )
-
-// Subscriber identifies an AutoScaler, such as "namespace/name".
-type Subscriber string
-
-// Clock is the time and the waiting of the sampler.
-type Clock interface {
-	Now() time.Time
-	After(d time.Duration) <-chan time.Time
-}
 
 // SamplerOptions are the dependencies of a Sampler.
 type SamplerOptions struct {
@@ -45,94 +39,79 @@ type SamplerOptions struct {
 type Sampler struct {
 	client  *Client
 	opts    SamplerOptions
-	running sync.WaitGroup
-
-	mu            sync.Mutex
-	subscriptions map[Subscriber][]*metric
-	polls         map[Query]*poll
-	slots         map[string]*slots // by endpoint
+	sampler *sampler.Sampler[MetricQuery, Query, *results]
 }
 
 // NewSampler returns a sampler that sends nothing before Run.
 func NewSampler(client *Client, opts SamplerOptions) *Sampler {
-	return &Sampler{
-		client:        client,
-		opts:          opts,
-		subscriptions: map[Subscriber][]*metric{},
-		polls:         map[Query]*poll{},
-		slots:         map[string]*slots{},
-	}
+	s := &Sampler{client: client, opts: opts}
+	s.sampler = sampler.New(
+		sampler.Source[MetricQuery, Query, *results]{Plan: s.plan, Fetch: s.fetch, Evaluate: evaluateResults, Overdue: overdue, Report: s.report},
+		sampler.Options{Clock: opts.Clock, Jitter: opts.Jitter, Wake: opts.Wake})
+	return s
 }
 
 // Run sends queries until ctx ends, and returns when none runs any more.
-func (s *Sampler) Run(ctx context.Context) error {
-	defer s.running.Wait()
-	for {
-		s.startDue(ctx)
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-s.opts.Clock.After(tick):
-		}
-	}
+func (s *Sampler) Run(ctx context.Context) error { return s.sampler.Run(ctx) }
+
+// Subscribe sets the queries of a subscriber, which are sent once per interval, and those for the past
+// once per PastInterval. Nothing changes for those that it had before, so it may be called at every
+// evaluation.
+func (s *Sampler) Subscribe(id Subscriber, interval time.Duration, queries []MetricQuery) {
+	s.sampler.Subscribe(id, interval, queries)
 }
 
-// startDue queues the polls that are due.
-func (s *Sampler) startDue(ctx context.Context) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	now := s.opts.Clock.Now()
-	for _, p := range s.polls {
-		if !p.running && !p.due.After(now) {
-			p.running = true
-			p.slots.add(p)
-		}
-	}
-	for _, slots := range s.slots {
-		s.startQueued(ctx, slots)
-	}
+// Unsubscribe removes a subscriber.
+func (s *Sampler) Unsubscribe(id Subscriber) { s.sampler.Unsubscribe(id) }
+
+// Samples returns the current sample of each of the subscriber's queries, in their order,
+// and when the newest arrived. One whose first result is awaited is empty, and they are not ready
+// then, except for the past.
+func (s *Sampler) Samples(id Subscriber, now time.Time) (samples []scaling.Sample, newest time.Time, ready bool) {
+	return s.sampler.Samples(id, now)
 }
 
-// startQueued sends queries while there are free slots.
-func (s *Sampler) startQueued(ctx context.Context, slots *slots) {
-	for ctx.Err() == nil {
-		p := slots.take()
-		if p == nil {
-			return
-		}
-		if len(p.users) == 0 {
-			slots.release(p)
-			continue
-		}
-		s.running.Go(func() { s.runPoll(ctx, p) })
+func (s *Sampler) plan(m *MetricQuery) sampler.Plan[Query] {
+	plan := sampler.Plan[Query]{
+		Request: m.Query, Part: m.target().String(),
+		Pool:  sampler.Pool{Name: m.Endpoint, Slots: DefaultMaxConcurrentQueries},
+		Group: m.Profile, Tenant: m.Tenant, MaxAge: m.MaxAge, Timeout: m.timeout(),
 	}
+	if e := s.client.endpoints[m.Endpoint]; e != nil {
+		plan.Pool.Slots = e.slots
+	}
+	if m.IsPast() {
+		plan.Background = &sampler.Schedule{FirstWithin: firstPastWithin, Interval: PastInterval, Retry: pastRetry}
+	}
+	return plan
 }
 
-// runPoll sends a poll's query and wakes the subscribers with a new sample.
-func (s *Sampler) runPoll(ctx context.Context, p *poll) {
-	r := s.client.runQuery(ctx, &p.query, func(t target) bool {
-		s.mu.Lock()
-		defer s.mu.Unlock()
-		return len(p.users[t]) > 0
-	})
-	s.mu.Lock()
-	p.running = false
-	p.slots.release(p)
-	s.startQueued(ctx, p.slots)
-	if ctx.Err() != nil {
-		s.mu.Unlock()
-		return // the sampler stops, which is no failure
-	}
-	before := p.results
-	woken := p.publish(r)
-	s.mu.Unlock()
-
-	s.report(&p.query, before, r)
-	if s.opts.Wake != nil {
-		for _, id := range woken {
-			s.opts.Wake(id, r.of[loadExpr].reason != "")
+func (s *Sampler) fetch(ctx context.Context, q *Query, subscribed func(part string) bool) (*results, sampler.Outcome) {
+	all := s.client.runQuery(ctx, q, func(t target) bool { return subscribed(t.String()) })
+	outcome := sampler.Outcome{Arrived: all.arrived, Failed: all.of[loadExpr].reason != ""}
+	for _, r := range &all.of {
+		if r != nil {
+			outcome.TimedOut = outcome.TimedOut || r.reason == ReasonTimeout
+			outcome.RetryAfter = max(outcome.RetryAfter, r.retryAfter)
 		}
 	}
+	return all, outcome
+}
+
+// evaluateResults returns a metric's sample. It is not complete if the target's series may have been
+// dropped for lack of a subscriber.
+func evaluateResults(m *MetricQuery, r *results) (s scaling.Sample, complete bool) {
+	_, found := r.of[loadExpr].targets[m.target()]
+	return m.evaluate(r), found || !r.of[loadExpr].truncated
+}
+
+func overdue(m *MetricQuery, limit time.Duration, paused bool) scaling.Sample {
+	if paused {
+		return scaling.Sample{Reason: ReasonRateLimited, Message: fmt.Sprintf(
+			"endpoint %q: queries are paused because the server sent Retry-After; check its health and its rate limits", m.Endpoint)}
+	}
+	return scaling.Sample{Reason: ReasonTimeout, Message: fmt.Sprintf(
+		"endpoint %q: no response for more than %s; all its query slots may be in use, see maxConcurrentQueries", m.Endpoint, limit)}
 }
 
 // report passes on how each expression was answered, and the text of a new problem.
@@ -149,99 +128,4 @@ func (s *Sampler) report(q *Query, before, now *results) {
 			s.opts.Log(q, r.detail)
 		}
 	}
-}
-
-// Subscribe sets the queries of a subscriber, which are sent once per interval, and those for the past
-// once per PastInterval. Nothing changes for those that it had before, so it may be called at every
-// evaluation.
-func (s *Sampler) Subscribe(id Subscriber, interval time.Duration, queries []MetricQuery) {
-	interval = max(interval, time.Second)
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	now := s.opts.Clock.Now()
-	first := now.Add(s.jitter(min(interval, FirstWithin) - tick))
-	phase := now.Add(s.jitter(interval))
-	old, next := s.subscriptions[id], make([]*metric, len(queries))
-	for i := range queries {
-		interval, first, phase := interval, first, phase
-		if queries[i].IsPast() {
-			interval, first, phase = PastInterval, now.Add(s.jitter(firstPastWithin)), now.Add(s.jitter(PastInterval))
-		}
-		known := slices.IndexFunc(old, func(m *metric) bool {
-			return m != nil && m.interval == interval && m.MetricQuery == queries[i]
-		})
-		if known >= 0 {
-			next[i], old[known] = old[known], nil
-			continue
-		}
-		next[i] = &metric{MetricQuery: queries[i], id: id, interval: interval, latest: scaling.Sample{At: now}}
-		s.pollFor(&queries[i].Query, first, phase).add(next[i], first)
-	}
-	s.remove(old)
-	s.subscriptions[id] = next
-}
-
-func (s *Sampler) jitter(d time.Duration) time.Duration {
-	return time.Duration(s.opts.Jitter() * float64(d))
-}
-
-// pollFor returns the poll of a query, a new one for a new query.
-func (s *Sampler) pollFor(q *Query, first, phase time.Time) *poll {
-	p, ok := s.polls[*q]
-	if !ok {
-		if s.slots[q.Endpoint] == nil {
-			n := DefaultMaxConcurrentQueries
-			if e := s.client.endpoints[q.Endpoint]; e != nil {
-				n = e.slots
-			}
-			s.slots[q.Endpoint] = newSlots(n)
-		}
-		p = &poll{query: *q, slots: s.slots[q.Endpoint], users: map[target][]*metric{}, due: first, phase: phase}
-		s.polls[*q] = p
-	}
-	return p
-}
-
-// Unsubscribe removes a subscriber.
-func (s *Sampler) Unsubscribe(id Subscriber) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.remove(s.subscriptions[id])
-	delete(s.subscriptions, id)
-}
-
-// remove removes the metrics that are not nil, and the polls without users.
-func (s *Sampler) remove(metrics []*metric) {
-	for _, m := range metrics {
-		if m == nil {
-			continue
-		}
-		if p := s.polls[m.Query]; p.remove(m) {
-			delete(s.polls, m.Query)
-		}
-	}
-}
-
-// Samples returns the current sample of each of the subscriber's queries, in their order,
-// and when the newest arrived. One whose first result is awaited is empty, and they are not ready
-// then, except for the past.
-func (s *Sampler) Samples(id Subscriber, now time.Time) (samples []scaling.Sample, newest time.Time, ready bool) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	metrics, ok := s.subscriptions[id]
-	if !ok {
-		return nil, time.Time{}, false
-	}
-	samples, ready = make([]scaling.Sample, len(metrics)), true
-	for i, m := range metrics {
-		samples[i] = m.current(now)
-		switch {
-		case m.IsPast():
-		case samples[i].IsEmpty():
-			ready = false
-		case m.latest.At.After(newest):
-			newest = m.latest.At
-		}
-	}
-	return samples, newest, ready
 }

@@ -45,7 +45,7 @@ func TestFirstQueryIsSentSoonAndLaterOnesAtAPhaseOfTheInterval(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				e := newEnv(t)
-				e.opts.Jitter = func() float64 { return 0.5 }
+				e.jitter = func() float64 { return 0.5 }
 				e.start(t)
 				e.Subscribe("a", c.interval, load("q"))
 				pass(time.Duration(c.want[3])*time.Second + 900*time.Millisecond)
@@ -259,7 +259,7 @@ func TestAQueryThatNeverGetsASlotIsReported(t *testing.T) {
 	})
 }
 
-func TestASlowProfileUsesHalfOfAnEndpointsSlots(t *testing.T) {
+func TestASlowProfileUsesOnlyTheSlotsThatOthersLeave(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		e := newEnv(t, func(e *Endpoint) { e.MaxConcurrentQueries = 7 })
 		e.main.delay = func(expr string) time.Duration {
@@ -276,7 +276,7 @@ func TestASlowProfileUsesHalfOfAnEndpointsSlots(t *testing.T) {
 		}
 		e.start(t)
 		pass(4*interval - time.Second)
-		assert.Equal(t, 3+3, e.main.peak)
+		assert.Equal(t, 7, e.main.peak)
 		assert.Equal(t, 50*4, e.other.count())
 		for i := range 50 {
 			assert.Len(t, e.main.times(fmt.Sprint("q", i)), 4)
@@ -299,7 +299,8 @@ func TestReplacedSubscriptionKeepsWhatItShares(t *testing.T) {
 		assert.Len(t, e.main.times("dropped"), 2)
 		e.Subscribe("a", interval, append(load("kept"), load("kept")...))
 		e.Subscribe("a", interval, load("kept"))
-		assert.Len(t, e.polls, 1)
+		pass(interval)
+		assert.Len(t, e.main.times("kept"), 4)
 	})
 }
 
@@ -319,8 +320,7 @@ func TestQueryWithoutSubscribersEnds(t *testing.T) {
 		e.Unsubscribe("c")
 		pass(10 * interval)
 		assert.Equal(t, 1, e.main.count())
-		assert.Empty(t, e.polls)
-		assert.Empty(t, e.subscriptions)
+		assert.Zero(t, e.sampler.Backlog())
 		assert.Empty(t, e.woken)
 		_, _, ready := e.Samples("a", time.Now())
 		assert.False(t, ready)

@@ -53,14 +53,7 @@ func settle(tb testing.TB, clock *stepClock, s *Sampler) {
 	tb.Helper()
 	require.Eventually(tb, func() bool {
 		clock.step(0)
-		s.mu.Lock()
-		defer s.mu.Unlock()
-		for _, p := range s.polls {
-			if p.running || !p.due.After(clock.Now()) {
-				return false
-			}
-		}
-		return true
+		return s.sampler.Backlog() == 0
 	}, time.Minute, 100*time.Microsecond)
 }
 

@@ -18,6 +18,9 @@ var (
 	// knownProblem has literals only, so a match cannot contain a name or a label.
 	knownProblem = regexp.MustCompile(`parse error|error sending request|too many samples|found duplicate series for the match group|` +
 		`multiple matches for labels|vector cannot contain metrics with the same labelset|No StoreAPIs matched for this query`)
+	// promQLInfo matches a remark on a query that says nothing about missing data. Newer servers send it
+	// in "infos", but Thanos and Prometheus 2.48 to 2.53 send it as a warning.
+	promQLInfo = regexp.MustCompile(`^(remote query warning \(.*?\): )?PromQL info: `)
 	// secretValue matches a credential and in its first group the name before it.
 	secretValue = regexp.MustCompile(`(?i)((?:authorization|passw\w*|pwd|secret|token|api.?key|cookie)["']?\s*[:=]\s*["']?(?:bearer |basic )?|bearer |basic )[^\s"',;]+`)
 )

@@ -1,0 +1,12 @@
+// Package sampler decides when the metrics of AutoScalers are fetched, and keeps their samples, so
+// that an evaluation never waits for the network. It knows no source of metrics: a [Source] says
+// which request answers a query, sends it, and turns the response into a sample.
+//
+//	source.go   what a source provides
+//	sampler.go  subscriptions, and the loop that sends requests
+//	poll.go     one request, shared by all queries that it answers
+//	metric.go   which of a query's samples counts
+//	slots.go    how many requests run at once, and whose is next; retryafter.go when to pause
+//
+// A failure changes nothing while the last valid sample is younger than the query's maximum age.
+package sampler
