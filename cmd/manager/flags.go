@@ -38,6 +38,7 @@ type options struct {
 	shutdownDelay         time.Duration
 	version               bool
 	logging               zap.Options
+	deprecated            deprecatedOptions
 }
 
 func parseOptions(args []string) (*options, error) {
@@ -77,6 +78,7 @@ func (o *options) flags() *flag.FlagSet {
 	f.DurationVar(&o.gracefulShutdown, "graceful-shutdown-timeout", 20*time.Second, "time for evaluations under way to end")
 	f.DurationVar(&o.shutdownDelay, "shutdown-delay", 5*time.Second, "time to go on serving, not ready any more, after the signal to end: until the Service has forgotten this replica")
 	f.BoolVar(&o.version, "version", false, "print the version and end")
+	o.deprecated.addFlags(f)
 	clientconfig.RegisterFlags(f)
 	// Stack traces do not explain errors of the API server.
 	o.logging.StacktraceLevel = zapcore.PanicLevel

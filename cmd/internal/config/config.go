@@ -21,8 +21,10 @@ import (
 // Config is the operator's configuration file.
 type Config struct {
 	Limits v1alpha1.Limits `yaml:"limits"`
-	// Endpoints that MetricProfiles may name.
+	// Endpoints that MetricProfiles may name. There may be none.
 	Endpoints []prometheus.Endpoint `yaml:"endpoints"`
+	// MetricsAPIs are the optional metrics APIs that AutoScalers may read.
+	MetricsAPIs v1alpha1.MetricsAPIs `yaml:"metricsAPIs"`
 	// Managers are the kinds of other replica managers, besides HPAs.
 	Managers []binding.ManagerConfig `yaml:"managers"`
 	Defaults Defaults                `yaml:"defaults"`
@@ -32,6 +34,9 @@ type Config struct {
 		RequirePermission bool `yaml:"requirePermission"`
 	} `yaml:"claims"`
 	Rules []rules.Config `yaml:"rules"`
+
+	// Deprecations are warnings about the deprecated keys that the file uses.
+	Deprecations []string `yaml:"-"`
 }
 
 // Default is the configuration without a file.
@@ -46,8 +51,8 @@ func Load(path string) (*Config, error) {
 		return nil, err
 	}
 	c := Default()
-	if err := yaml.UnmarshalStrict(data, c); err != nil {
-		return nil, fmt.Errorf("%s: %w", path, withoutTypes(err))
+	if err := c.decode(data); err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
 	}
 	if c.Managers == nil {
 		c.Managers = binding.DefaultManagers()
@@ -59,6 +64,21 @@ func Load(path string) (*Config, error) {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
 	return c, nil
+}
+
+var lineNumber = regexp.MustCompile(`line \d+: `)
+
+func (c *Config) decode(data []byte) (err error) {
+	if data, c.Deprecations, err = migrate(data); err != nil {
+		return err
+	}
+	if err = yaml.UnmarshalStrict(data, c); err == nil {
+		return nil
+	}
+	if len(c.Deprecations) > 0 { // The lines have moved.
+		err = errors.New(lineNumber.ReplaceAllString(err.Error(), ""))
+	}
+	return withoutTypes(err)
 }
 
 // goTypes are the parts of an error of the YAML package that name types of this program.
@@ -81,9 +101,6 @@ func LoadDefaults(path string) (v1alpha1.Defaults, v1alpha1.Limits, error) {
 func (c *Config) validate() error {
 	if c.Limits.MaxReplicas < 1 || c.Limits.MaxReplicas > v1alpha1.MaxReplicasCeiling {
 		return fmt.Errorf("limits.maxReplicas: must be from 1 to %d", v1alpha1.MaxReplicasCeiling)
-	}
-	if len(c.Endpoints) == 0 {
-		return errors.New("endpoints: at least one Prometheus endpoint is needed")
 	}
 	for i := range c.Endpoints {
 		if err := checkTokenURL(&c.Endpoints[i]); err != nil {

@@ -83,9 +83,28 @@ rules: [{name: a, action: Deny, expression: "true", message: m, messageExpressio
 	}
 }
 
+func TestLoad(t *testing.T) {
+	t.Run("needs no endpoint", func(t *testing.T) {
+		for _, content := range []string{"", "endpoints: []"} {
+			c, err := load(t, content)
+			require.NoError(t, err)
+			assert.Empty(t, c.EndpointNames())
+			starts(t, c)
+		}
+	})
+	t.Run("enables each metrics API separately", func(t *testing.T) {
+		for content, want := range map[string]v1alpha1.MetricsAPIs{
+			"": {}, "metricsAPIs: {custom: true}": {Custom: true}, "metricsAPIs: {external: true}": {External: true},
+		} {
+			c, err := load(t, content)
+			require.NoError(t, err)
+			assert.Equal(t, want, c.MetricsAPIs, content)
+		}
+	})
+}
+
 func TestAMistakeIsNamedWithItsPlace(t *testing.T) {
 	for name, tc := range map[string]struct{ content, want string }{
-		"no endpoint":               {"", "endpoints: at least one Prometheus endpoint is needed"},
 		"no YAML":                   {"endpoints: [", "line 1: did not find expected node content"},
 		"an unknown field":          {anEndpoint + "limits: {maxReplica: 5}", "line 2: field maxReplica not found"},
 		"two of them":               {anEndpoint + "limit: 1\nrule: []", "line 2: field limit not found; line 3: field rule not found"},
@@ -93,7 +112,9 @@ func TestAMistakeIsNamedWithItsPlace(t *testing.T) {
 		"another type":              {anEndpoint + "managers: {group: example.com}", "line 2: cannot unmarshal !!map into"},
 		"a limit of 0":              {anEndpoint + "limits: {maxReplicas: 0}", "limits.maxReplicas: must be from 1 to 100000"},
 		"a limit above the API's":   {anEndpoint + "limits: {maxReplicas: 100001}", "limits.maxReplicas: must be from 1 to 100000"},
-		"an unknown default":        {anEndpoint + "defaults: {behavior: {scaleUp: 1}}", `unknown field "behavior.scaleUp"`},
+		"an unknown default":        {anEndpoint + "defaults: {behavior: {scaleOut: 1}}", `unknown field "behavior.scaleOut"`},
+		"an unknown selectPolicy":   {"defaults: {behavior: {scaleUp: {selectPolicy: max}}}", "defaults.behavior.scaleUp.selectPolicy: must be Max, Min or Disabled"},
+		"a policy without a period": {"defaults: {behavior: {scaleDown: {policies: [{type: Pods, value: 1}]}}}", "defaults.behavior.scaleDown.policies[0].periodSeconds: must be from 1 to 3600"},
 		"a default out of range":    {anEndpoint + "defaults: {pollIntervalSeconds: 4}", "defaults.pollIntervalSeconds: must be from 5 to 3600"},
 		"a rate without a period":   {anEndpoint + "defaults: {behavior: {scaleUpRate: {maxReplicas: 5}}}", "defaults.behavior.scaleUpRate.periodSeconds: must be from 1 to 3600"},
 		"a step of 0":               {anEndpoint + "defaults: {behavior: {scaleDownMaxStep: 0}}", "spec.behavior.scaleDownMaxStep: must be a number of replicas from 1 to 100000"},

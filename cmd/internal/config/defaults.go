@@ -3,6 +3,7 @@ package config
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"go.yaml.in/yaml/v2"
 	"sigs.k8s.io/json"
@@ -53,6 +54,8 @@ func (d *Defaults) validate() error {
 	if b.ScaleUpRate != nil {
 		inRange("behavior.scaleUpRate.periodSeconds", &b.ScaleUpRate.PeriodSeconds, 1, 3600)
 	}
+	errs = append(errs, rulesErrors("defaults.behavior.scaleUp", b.ScaleUp)...)
+	errs = append(errs, rulesErrors("defaults.behavior.scaleDown", b.ScaleDown)...)
 	if d.ClaimPolicy != "" && d.ClaimPolicy != v1alpha1.ClaimReject && d.ClaimPolicy != v1alpha1.ClaimWait {
 		errs = append(errs, fmt.Errorf("defaults.claimPolicy: must be %s or %s", v1alpha1.ClaimReject, v1alpha1.ClaimWait))
 	}
@@ -64,4 +67,32 @@ func (d *Defaults) validate() error {
 		}
 	}
 	return errors.Join(errs...)
+}
+
+// maxPolicies is the CRD's limit for the policies of one direction.
+const maxPolicies = 16
+
+// rulesErrors finds what the CRD would reject in every AutoScaler that gets these rules.
+func rulesErrors(path string, rules *v1alpha1.ScalingRules) (errs []error) {
+	if rules == nil {
+		return nil
+	}
+	if !slices.Contains([]v1alpha1.PolicySelect{"", v1alpha1.SelectMax, v1alpha1.SelectMin, v1alpha1.SelectDisabled}, rules.SelectPolicy) {
+		errs = append(errs, fmt.Errorf("%s.selectPolicy: must be Max, Min or Disabled", path))
+	}
+	if len(rules.Policies) > maxPolicies {
+		errs = append(errs, fmt.Errorf("%s.policies: must have at most %d entries", path, maxPolicies))
+	}
+	for i, policy := range rules.Policies {
+		if policy.Type != v1alpha1.PolicyPods && policy.Type != v1alpha1.PolicyPercent {
+			errs = append(errs, fmt.Errorf("%s.policies[%d].type: must be Pods or Percent", path, i))
+		}
+		if policy.Value < 1 || policy.Value > v1alpha1.MaxReplicasCeiling {
+			errs = append(errs, fmt.Errorf("%s.policies[%d].value: must be from 1 to %d", path, i, v1alpha1.MaxReplicasCeiling))
+		}
+		if policy.PeriodSeconds < 1 || policy.PeriodSeconds > 3600 {
+			errs = append(errs, fmt.Errorf("%s.policies[%d].periodSeconds: must be from 1 to 3600", path, i))
+		}
+	}
+	return errs
 }
