@@ -1,13 +1,13 @@
 apiVersion: v2
 name: autoscale-operator
-description: Decides who may set the replica count of a Deployment, and scales it by Prometheus metrics.
+description: Decides who may set the replica count of a Deployment, and scales it on CPU, memory and other metrics.
 type: application
 # The chart and the operator are released together, under one version.
 version: 0.1.0
 appVersion: v0.1.0
 # The oldest version that is tested; see docs/decisions/0029. To keep a held count and let the
 # rest of an update through, the guard needs 1.36.
-kubeVersion: ">=1.34.0-0"
+kubeVersion: ">=1.30.0-0"
 keywords: [autoscaling, hpa, prometheus, replicas]
 annotations:
   artifacthub.io/license: Apache-2.0

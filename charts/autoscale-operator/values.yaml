@@ -18,6 +18,10 @@ nameOverride: ""
 # Prefix of object names; empty: the release and chart names.
 fullnameOverride: ""
 
+# Whether to adapt to OpenShift even if its APIs are not detected, as in helm template. OpenShift
+# then assigns the user ID, and the ServiceMonitor gets a token of its own.
+openshift: false
+
 serviceAccount:
   # Whether to create the operator's ServiceAccount.
   create: true
@@ -42,12 +46,20 @@ config:
   limits:
     # The largest spec.maxReplicas.
     maxReplicas: 1000
-  # Prometheus servers that MetricProfiles refer to by name. This list is stored in a ConfigMap,
-  # so inline passwords and tokens are refused: use endpointSecrets. http_headers, params and
-  # endpoint_params are not checked for secrets.
+  # Prometheus servers that MetricProfiles refer to by name. It may be empty: CPU and memory
+  # metrics need none. This list is stored in a ConfigMap, so inline passwords and tokens are
+  # rejected: use endpointSecrets. http_headers, params and endpoint_params are not checked for
+  # secrets.
   endpoints:
     - name: main
       url: http://prometheus-operated.monitoring.svc:9090
+  # Metrics APIs that AutoScalers may read in addition to the resource metrics API. They are off
+  # by default because no MetricProfile's allowedNamespaces restricts them.
+  metricsAPIs:
+    # Whether metrics of type Pods and Object are allowed (custom.metrics.k8s.io).
+    custom: false
+    # Whether metrics of type External are allowed (external.metrics.k8s.io).
+    external: false
   # Other kinds that set replica counts, besides HPAs. The operator gets permission to watch
   # them, and the guard refuses new ones for a Deployment that is held.
   managers:
@@ -81,6 +93,9 @@ metricProfiles:
   # for the metrics of kube-prometheus-stack. They query the first of config.endpoints. A new
   # release needs --wait for them.
   enabled: false
+  # Labels that every series in their queries must have, for example {cluster: prod-1} if the
+  # endpoint stores the metrics of several clusters.
+  labelMatchers: {}
 
 # Secrets in the release's namespace to mount in the configuration's directory, as
 # [{name: prometheus, keys: [token, ca.crt]}]: credentials_file: prometheus/token.

@@ -26,7 +26,7 @@ const chartDir = "../../charts/autoscale-operator"
 
 var update = flag.Bool("update", false, "write the snapshots")
 
-// oldest is a release on the oldest Kubernetes that the chart supports.
+// oldest is a release on the oldest Kubernetes that the tests can emulate.
 var oldest = chart.Release{KubeVersion: chart.OldestKubernetes}
 
 // render renders the chart with values in --set syntax.
@@ -122,8 +122,10 @@ func TestSnapshots(t *testing.T) {
 }
 
 func TestAVersionOfKubernetesThatIsTooOldIsRefused(t *testing.T) {
-	_, err := chart.Render(chart.Release{KubeVersion: "1.33.9"}, nil)
-	assert.ErrorContains(t, err, chart.OldestKubernetes)
+	_, err := chart.Render(chart.Release{KubeVersion: "1.29.9"}, nil)
+	require.ErrorContains(t, err, "1.30")
+	_, err = chart.Render(chart.Release{KubeVersion: "1.30.0-eks-036c24b"}, nil)
+	assert.NoError(t, err)
 }
 
 // The CRDs are templates so that Helm upgrades them. They are kept on uninstall.

@@ -43,6 +43,9 @@ type pod struct {
 	// An unscraped pod has no kubelet or application metrics. An unrequested pod has no resource
 	// requests.
 	unready, unscraped, unrequested bool
+	// nativeSidecar makes the second container an init container that keeps running. With podLevel,
+	// the first one has no requests of its own.
+	nativeSidecar, podLevel bool
 }
 
 // series is a promtool input series.
@@ -90,8 +93,11 @@ func (p *pod) series() []series {
 		{`up{` + labels + `, job="web", instance="` + p.name + `:8080", endpoint="metrics", service="web"}`, p.constant(bit[!p.unscraped])},
 		// A second port without a listener.
 		{`up{` + labels + `, job="debug", instance="` + p.name + `:6060", endpoint="debug", service="debug"}`, p.constant(0)},
+		// An init container that has finished.
+		{`kube_pod_init_container_info{container="migrate", ` + state + `}`, p.constant(1)},
+		{`kube_pod_init_container_resource_requests{container="migrate", resource="cpu", unit="core", ` + state + `}`, p.constant(8)},
 	}
-	for container, share := range map[string]float64{"app": 1, "proxy": 0.1, "": 1.1} {
+	for container, share := range map[string]float64{"app": 1, "proxy": 0.1, "POD": 0.01, "": 1.11} {
 		in := labels + `, container="` + container + `"`
 		if !p.unscraped {
 			kubelet := in + `, job="kubelet", metrics_path="/metrics/cadvisor", instance="10.0.0.1:10250", node="node-1"`
@@ -99,11 +105,16 @@ func (p *pod) series() []series {
 				series{`container_cpu_usage_seconds_total{cpu="total", ` + kubelet + `}`, p.counter(p.cores * share)},
 				series{`container_memory_working_set_bytes{` + kubelet + `}`, p.constant(p.megabytes * share * 1e6)})
 		}
-		if container == "" {
+		if container == "" || container == "POD" {
 			continue
 		}
-		if !p.unrequested {
-			resource := `kube_pod_container_resource_requests{container="` + container + `", ` + state
+		family, policy := "kube_pod_container", ""
+		if p.nativeSidecar && container == "proxy" {
+			family, policy = "kube_pod_init_container", `restart_policy="Always", `
+		}
+		all = append(all, series{family + `_info{container="` + container + `", ` + policy + state + `}`, p.constant(1)})
+		if !p.unrequested && (!p.podLevel || container != "app") {
+			resource := family + `_resource_requests{container="` + container + `", ` + state
 			all = append(all, series{resource + `, resource="cpu", unit="core"}`, p.constant(share)}, series{resource + `, resource="memory", unit="byte"}`, p.constant(share * 1e9)})
 		}
 	}
@@ -177,6 +188,22 @@ func TestTheQueriesOfTheMetricProfilesOnRealSeries(t *testing.T) {
 			[]pod{web("a", func(p *pod) { p.cores, p.from = 1, 14 }), web("b", func(p *pod) { p.cores, p.from, p.failedAt = 1, 14, 17 })},
 			map[string]float64{"cpu": 200, "cpu-cores": 2.2, "cpu health": 1},
 		},
+		"with a native sidecar": {
+			[]pod{web("a", func(p *pod) { p.nativeSidecar = true }), web("b", func(p *pod) { p.nativeSidecar = true })},
+			map[string]float64{"cpu": 120, "memory": 100, "cpu-cores": 1.32},
+		},
+		"with pod-level requests, and a sidecar that has its own": {
+			[]pod{web("a", func(p *pod) { p.podLevel = true })},
+			map[string]float64{"cpu": none, "memory": none, "cpu-cores": 0.66},
+		},
+		"with one pod that has no requests": {
+			[]pod{web("a", unchanged), web("b", func(p *pod) { p.unrequested = true })},
+			map[string]float64{"cpu": none, "memory": none},
+		},
+		"alongside a Deployment that has no requests": {
+			[]pod{web("a", unchanged), web("b", func(p *pod) { p.deployment, p.unrequested = "batch", true })},
+			map[string]float64{"cpu": 60, "memory": 50},
+		},
 		"without requests": {
 			[]pod{web("a", func(p *pod) { p.unrequested = true })},
 			map[string]float64{"cpu": none, "memory": none, "cpu-cores": 0.66, "memory-bytes": 0.55e9},
@@ -193,37 +220,101 @@ func TestTheQueriesOfTheMetricProfilesOnRealSeries(t *testing.T) {
 	}
 }
 
+// cadvisor returns the series of one run of a container in pod a. Like the real ones, they end
+// without a stale marker unless end says otherwise.
+func cadvisor(container, id string, cores, megabytes float64, from, to int, end string) []series {
+	labels := fmt.Sprintf(`{namespace="production", pod="a", container=%q, id=%q, job="kubelet"}`, container, id)
+	values := func(first, step float64) string {
+		return strings.TrimPrefix(fmt.Sprintf("_x%d %g+%gx%d %s", from, first, step, to-from, end), "_x0 ")
+	}
+	return []series{
+		{"container_cpu_usage_seconds_total" + labels, values(0, cores*scrapeTime)},
+		{"container_memory_working_set_bytes" + labels, values(megabytes*1e6, 0)},
+	}
+}
+
+func TestPerPodQueries(t *testing.T) {
+	web := pod{name: "a", namespace: "production", deployment: "web", revision: "7d9c", cores: 0.6, megabytes: 500, requests: 40}
+	staging, ended := web, web
+	staging.namespace, staging.name = "staging", "b"
+	ended.to = scrapes - 1
+	proxy := cadvisor("proxy", "p", 0.1, 50, 0, scrapes, "")
+	for name, tc := range map[string]struct {
+		series               []series
+		cores, bytes, perSec float64
+	}{
+		"add up a pod's containers, but not the sandbox": {slices.Concat(web.series(), staging.series()), 0.66, 550e6, 40},
+		"leave out a pod that has just ended":            {ended.series(), none, none, none},
+		"leave out a pod whose kubelet has gone silent":  {cadvisor("app", "1", 1, 500, 0, scrapes-4, ""), none, none, none},
+		"keep a pod that has missed two scrapes":         {cadvisor("app", "1", 1, 500, 0, scrapes-2, ""), 1, 500e6, none},
+		"count only the new run of a restarted container": {
+			slices.Concat(proxy, cadvisor("app", "1", 2, 900, 0, scrapes-2, ""), cadvisor("app", "2", 0.5, 100, scrapes-1, scrapes, "")), 0.6, 150e6, none,
+		},
+		"have no CPU for a pod until each container has a rate": {
+			slices.Concat(proxy, cadvisor("app", "1", 2, 900, 0, scrapes-1, ""), cadvisor("app", "2", 0.5, 100, scrapes, scrapes, "")), none, 150e6, none,
+		},
+		"leave out a container that has crashed":        {slices.Concat(proxy, cadvisor("app", "1", 2, 900, 0, scrapes-1, "stale")), 0.1, 50e6, none},
+		"leave out an init container that has finished": {slices.Concat(proxy, cadvisor("migrate", "1", 4, 900, 0, scrapes-2, "")), 0.1, 50e6, none},
+	} {
+		t.Run(name, func(t *testing.T) {
+			profiles := metricProfiles(t, chart.Set(withProfiles))
+			var tests []exprTest
+			for profile, want := range map[string]float64{
+				"cpu": tc.cores, "cpu-cores": tc.cores, "memory": tc.bytes, "memory-bytes": tc.bytes, "http-requests": tc.perSec,
+			} {
+				tests = append(tests, expect(t, profiles[profile].Spec.PerPod.Query, `{pod="a"}`, want))
+			}
+			promtool(t, tc.series, tests)
+			t.Run("with each series twice", func(t *testing.T) { promtool(t, withDuplicates(tc.series), tests) })
+		})
+	}
+}
+
 // none marks a query that must return an empty result.
 var none = math.NaN()
 
-// evaluate checks the query results with promtool.
+// exprTest is a promtool test of one query.
+type exprTest struct {
+	Expr     string   `json:"expr"`
+	EvalTime string   `json:"eval_time"`
+	Samples  []sample `json:"exp_samples"`
+}
+
+type sample struct {
+	Labels string  `json:"labels"`
+	Value  float64 `json:"value"`
+}
+
+// expect returns a test for a result with one series, or with none.
+func expect(t *testing.T, template, labels string, value float64) exprTest {
+	t.Helper()
+	expr, err := prometheus.Render(template, exampleVars)
+	require.NoError(t, err)
+	test := exprTest{Expr: "round(" + expr + ", 0.001)", EvalTime: "10m"}
+	if !math.IsNaN(value) {
+		test.Samples = []sample{{labels, value}}
+	}
+	return test
+}
+
+// evaluate checks the results of the totals and the freshness queries.
 func evaluate(t *testing.T, all []series, want map[string]float64) {
 	t.Helper()
-	type sample struct {
-		Labels string  `json:"labels"`
-		Value  float64 `json:"value"`
-	}
-	type exprTest struct {
-		Expr     string   `json:"expr"`
-		EvalTime string   `json:"eval_time"`
-		Samples  []sample `json:"exp_samples"`
-	}
-	profiles := metricProfiles(t, chart.Release{})
-	var exprTests []exprTest
+	profiles := metricProfiles(t, chart.Set(withProfiles))
+	var tests []exprTest
 	for name, value := range want {
 		profile, health := strings.CutSuffix(name, " health")
 		template := profiles[profile].Spec.Query
 		if health {
 			template = profiles[profile].Spec.Freshness.Query
 		}
-		expr, err := prometheus.Render(template, prometheus.Vars{Namespace: "production", Target: "web", Parameters: map[string]string{"metric": "http_requests_total"}})
-		require.NoError(t, err)
-		q := exprTest{Expr: "round(" + expr + ", 0.001)", EvalTime: "10m"}
-		if !math.IsNaN(value) {
-			q.Samples = []sample{{"{}", value}}
-		}
-		exprTests = append(exprTests, q)
+		tests = append(tests, expect(t, template, "{}", value))
 	}
+	promtool(t, all, tests)
+}
+
+func promtool(t *testing.T, all []series, exprTests []exprTest) {
+	t.Helper()
 	all = slices.Clone(all)
 	slices.SortFunc(all, func(a, b series) int { return strings.Compare(a.Series, b.Series) })
 	all = slices.Compact(all) // pods share a ReplicaSet

@@ -37,7 +37,10 @@ func granted(t *testing.T, o *unstructured.Unstructured) []string {
 	return all
 }
 
-// The operator gets no wildcards, no Deployment updates, no Secrets except the serving certificate,
+// adapterRights need a wildcard, because the name of a metric is part of the resource.
+var adapterRights = []string{"get *.custom.metrics.k8s.io", "list *.external.metrics.k8s.io"}
+
+// The operator gets no other wildcards, no Deployment updates, no Secrets except the serving certificate,
 // and no Leases in other namespaces.
 func TestTheOperatorHasFewRights(t *testing.T) {
 	renderSets(t, func(t *testing.T, _ string, objects []*unstructured.Unstructured) {
@@ -48,7 +51,9 @@ func TestTheOperatorHasFewRights(t *testing.T) {
 			}
 			for _, permission := range granted(t, o) {
 				verb, resource, _ := strings.Cut(permission, " ")
-				assert.NotContains(t, permission, "*", o.GetName())
+				if !slices.Contains(adapterRights, permission) {
+					assert.NotContains(t, permission, "*", o.GetName())
+				}
 				if strings.HasPrefix(resource, "deployments.") {
 					assert.Contains(t, []string{"get", "list", "watch"}, verb, permission)
 				}
@@ -105,4 +110,25 @@ func TestRightsFollowTheConfiguration(t *testing.T) {
 
 	assert.NotContains(t, permissions("metrics.secure=false"), "reviews")
 	assert.Contains(t, permissions("metrics.secure=false", "config.claims.requirePermission=true"), "create subjectaccessreviews.authorization.k8s.io")
+}
+
+func TestMetricsRights(t *testing.T) {
+	const custom, external = "config.metricsAPIs.custom=true", "config.metricsAPIs.external=true"
+	always := []string{"list pods.", "watch pods.", "list pods.metrics.k8s.io"}
+	for name, tc := range map[string]struct {
+		settings, want []string
+		role           string
+	}{
+		"are for pods and their usage by default": {nil, nil, chart.Name},
+		"include custom metrics if enabled":       {[]string{custom}, adapterRights[:1], chart.Name},
+		"include external metrics if enabled":     {[]string{external}, adapterRights[1:], chart.Name},
+		"are limited to the watched namespaces":   {[]string{custom, external, "watchNamespaces={shop}"}, adapterRights, chart.Name + "-namespaced"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			rights := slices.DeleteFunc(granted(t, find(t, render(t, tc.settings...), "ClusterRole", tc.role)), func(right string) bool {
+				return !strings.Contains(right, " pods.") && !strings.HasSuffix(right, "metrics.k8s.io")
+			})
+			assert.ElementsMatch(t, slices.Concat(always, tc.want), rights)
+		})
+	}
 }

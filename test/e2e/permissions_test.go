@@ -29,12 +29,14 @@ func (w *testEnv) permissions() {
 		w.expectAccess(true, operator, []request{
 			{"get list watch", "deployments.apps", shop},
 			{"get update", "deployments.apps/scale", shop},
+			{"list watch", "pods", shop},
+			{"list", "pods.metrics.k8s.io", shop},
 			{"create get update", "leases.coordination.k8s.io", systemNamespace},
 		})
 	})
 	w.step("what would be dangerous it has not", func(w *testEnv) {
 		n := w.expectAccess(false, operator, forbiddenRequests)
-		w.report("- %d SubjectAccessReviews about wildcards, Secrets, Pods, `exec`, updates of Deployments, roles, tokens, nodes and others' leases: all denied", n)
+		w.report("- %d SubjectAccessReviews about wildcards, Secrets, changes to Pods, `exec`, updates of Deployments, roles, tokens, nodes and others' leases: all denied", n)
 	})
 	w.step("its own token is refused", (*testEnv).tokenIsRefused)
 }
@@ -57,7 +59,8 @@ var forbiddenRequests = []request{
 	{everyVerb, "secrets", ""},
 	{everyVerb, "secrets", systemNamespace},
 	{everyVerb, "secrets", shop},
-	{"get list watch create update patch delete", "pods", shop},
+	{"create update patch delete", "pods", shop},
+	{"get", "pods/log", shop},
 	{"get create", "pods/exec", shop},
 	{"get create", "pods/exec", systemNamespace},
 	{"create", "pods/eviction", shop},

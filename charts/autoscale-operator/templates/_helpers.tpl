@@ -50,11 +50,24 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | 
 {{- end -}}
 {{- end -}}
 
+{{- /* Not empty on OpenShift. */ -}}
+{{- define "autoscale-operator.openshift" -}}
+{{- if or .Values.openshift (.Capabilities.APIVersions.Has "security.openshift.io/v1") }}true{{ end -}}
+{{- end -}}
+
+{{- /* The ServiceAccount whose token the ServiceMonitor uses, and the Secret with that token. It is
+empty where Prometheus may send its own token, which OpenShift's monitoring may not. */ -}}
+{{- define "autoscale-operator.scraper" -}}
+{{- if and .Values.metrics.enabled .Values.metrics.secure .Values.metrics.serviceMonitor.enabled (include "autoscale-operator.openshift" .) -}}
+{{ include "autoscale-operator.fullname" . }}-scraper
+{{- end -}}
+{{- end -}}
+
 {{- /* The Secret with the serving certificate of webhooks and metrics. Each mode has its
 own: it belongs to the release, to cert-manager or to neither, so that one cannot go on with
 that of another, and pods of the new mode must not serve what the old one has left. */ -}}
 {{- define "autoscale-operator.certSecret" -}}
-{{- if eq .Values.certificates.mode "generated" -}}
+{{- if eq (include "autoscale-operator.certMode" .) "generated" -}}
 {{ include "autoscale-operator.fullname" . }}-generated-cert
 {{- else if eq .Values.certificates.mode "cert-manager" -}}
 {{ include "autoscale-operator.fullname" . }}-serving-cert
@@ -73,7 +86,9 @@ webhook configurations need the one of the Secret. */ -}}
 {{- $secret := lookup "v1" "Secret" .Release.Namespace (include "autoscale-operator.certSecret" .) | default dict }}
 {{- $data := $secret.data }}
 {{- if not $data }}
-{{- $ca := genCA "autoscale-operator-ca" 3650 }}
+{{- $previous := include "autoscale-operator.selfManagedCA" . | fromYaml }}
+{{- $ca := and $previous (buildCustomCert (get $previous "ca.crt") (get $previous "ca.key")) }}
+{{- $ca = or $ca (genCA "autoscale-operator-ca" 3650) }}
 {{- $names := include "autoscale-operator.dnsNames" . | fromYamlArray }}
 {{- $certificate := genSignedCert "autoscale-operator" nil $names 3650 $ca }}
 {{- $data = dict "ca.crt" (b64enc $ca.Cert) "tls.crt" (b64enc $certificate.Cert) "tls.key" (b64enc $certificate.Key) }}
@@ -86,7 +101,7 @@ webhook configurations need the one of the Secret. */ -}}
 {{- /* The CA for the API server. In the other modes it is never rendered, so that no upgrade
 and no GitOps tool removes what cert-manager or another injector has written. */ -}}
 {{- define "autoscale-operator.caBundle" -}}
-{{- if eq .Values.certificates.mode "generated" -}}
+{{- if eq (include "autoscale-operator.certMode" .) "generated" -}}
 {{ index (include "autoscale-operator.generatedCertificate" . | fromYaml) "ca.crt" }}
 {{- end -}}
 {{- end -}}
@@ -122,6 +137,10 @@ autoscale.example.com/watch-namespaces: {{ join "," (sortAlpha .Values.watchName
 {{- if eq .Values.certificates.mode "cert-manager" }}
 cert-manager.io/inject-ca-from: {{ .Release.Namespace }}/{{ include "autoscale-operator.fullname" . }}-serving
 {{- end }}
+{{- /* AKS would otherwise rewrite namespaceSelector, which conflicts with the next server-side apply. */}}
+{{- if not (hasKey (.Values.webhook.annotations | default dict) "admissions.enforcer/disabled") }}
+admissions.enforcer/disabled: "true"
+{{- end }}
 {{- with .Values.webhook.annotations }}
 {{ toYaml . }}
 {{- end }}
@@ -150,11 +169,16 @@ namespaceSelector:
 
 {{- /* The operator's own configuration. */ -}}
 {{- define "autoscale-operator.config" -}}
+{{- $config := include "autoscale-operator.configValues" . | fromJson }}
 {{- range $section := list "limits" "endpoints" "managers" "defaults" "claims" "rules" }}
-{{- $value := index $.Values.config $section }}
+{{- $value := index $config $section }}
 {{- if or $value (eq $section "managers") }}
 {{ $section }}: {{- if $value }}{{ toYaml $value | nindent 2 }}{{ else }} []{{ end }}
 {{- end }}
+{{- end }}
+{{- /* Left out while it is off, because a pod of an older version that restarts during an upgrade would reject it. */}}
+{{- if or (.Values.config.metricsAPIs).custom (.Values.config.metricsAPIs).external }}
+metricsAPIs: {{- toYaml .Values.config.metricsAPIs | nindent 2 }}
 {{- end }}
 {{- end -}}
 

@@ -1,107 +1,70 @@
-{{- /* Queries and parameters of the MetricProfiles, by name. Usage is in percent of what a pod
-requests, added up over all pods: with targetPerReplica "60" the result is that of an HPA with
-averageUtilization: 60. */ -}}
+{{- /* The specs of files/metricprofiles.yaml by name, with the endpoint and the label matchers. */ -}}
 {{- define "autoscale-operator.metricProfiles" -}}
-cpu:
-  query: |
-    100 * sum(
-      {{- include "autoscale-operator.cpuUsage" . | nindent 6 }}
-      / {{ include "autoscale-operator.requests" "cpu" }}
-      {{- include "autoscale-operator.startedPods" . | nindent 6 }}
-      {{- include "autoscale-operator.podsOfTarget" . | nindent 6 }}
-    )
-  freshness: {{- include "autoscale-operator.measuredPods" "container_cpu_usage_seconds_total" | nindent 4 }}
-cpu-cores:
-  query: |
-    sum(
-      {{- include "autoscale-operator.cpuUsage" . | nindent 6 }}
-      {{- include "autoscale-operator.startedPods" . | nindent 6 }}
-      {{- include "autoscale-operator.podsOfTarget" . | nindent 6 }}
-    )
-  freshness: {{- include "autoscale-operator.measuredPods" "container_cpu_usage_seconds_total" | nindent 4 }}
-memory:
-  query: |
-    100 * sum(
-      {{- include "autoscale-operator.memoryUsage" . | nindent 6 }}
-      / {{ include "autoscale-operator.requests" "memory" }}
-      {{- include "autoscale-operator.podsOfTarget" . | nindent 6 }}
-    )
-  freshness: {{- include "autoscale-operator.measuredPods" "container_memory_working_set_bytes" | nindent 4 }}
-memory-bytes:
-  query: |
-    sum(
-      {{- include "autoscale-operator.memoryUsage" . | nindent 6 }}
-      {{- include "autoscale-operator.podsOfTarget" . | nindent 6 }}
-    )
-  freshness: {{- include "autoscale-operator.measuredPods" "container_memory_working_set_bytes" | nindent 4 }}
-http-requests:
-  parameters:
-    - name: metric
-      pattern: http_[a-z_]+_(total|count)
-      default: http_requests_total
-  # A container that is scraped twice, through two Services or by two Prometheus, counts once.
-  query: |
-    sum(
-      max by (pod, container) (
-        sum by (pod, container, instance, job, service, prometheus_replica) (
-          irate({__name__=$metric, namespace=$namespace}[3m])
-        )
-      )
-      {{- include "autoscale-operator.podsOfTarget" . | nindent 6 }}
-    )
-  freshness:
-    minHealthyShare: "0.9"
-    query: |
-      avg(
-        up{namespace=$namespace} and on (job) {__name__=$metric, namespace=$namespace}
-        {{- include "autoscale-operator.startedPods" . | nindent 8 }}
-        {{- include "autoscale-operator.podsOfTarget" . | nindent 8 }}
-      )
+{{- if not .Values.config.endpoints }}
+{{- fail "metricProfiles.enabled is true, but config.endpoints is empty, so the profiles have no Prometheus to query. Add an endpoint, or set metricProfiles.enabled to false: Resource metrics need no profile" }}
+{{- end }}
+{{- $matchers := "namespace=$namespace" }}
+{{- range $label, $value := .Values.metricProfiles.labelMatchers }}
+{{- if regexMatch "[$][{]?\\s*(namespace|target|metric)\\b" $value }}
+{{- fail (printf "metricProfiles.labelMatchers.%s is %q, but a matcher cannot contain a placeholder. Write the label's literal value" $label $value) }}
+{{- end }}
+{{- $matchers = printf "%s, %s=%+q" $matchers $label $value }}
+{{- end }}
+{{- $profiles := .Files.Get "files/metricprofiles.yaml" | fromYaml }}
+{{- range $name, $spec := $profiles }}
+{{- $_ := set $spec "endpoint" (first $.Values.config.endpoints).name }}
+{{- range list $spec $spec.perPod $spec.freshness }}
+{{- $_ := set . "query" (replace "namespace=$namespace" $matchers .query) }}
+{{- if gt (len .query) 4096 }}
+{{- fail (printf "metricProfiles.labelMatchers makes a query of the profile %s longer than 4096 bytes. Use fewer or shorter matchers" $name) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- toJson $profiles }}
 {{- end -}}
 
-{{- /* Series of a container may be there twice: max takes one of them. Without a container's
-name they are sums over the pod. */ -}}
-{{- define "autoscale-operator.cpuUsage" -}}
-sum by (pod) (max by (pod, container) (irate(container_cpu_usage_seconds_total{namespace=$namespace, container!=""}[3m])))
+{{- /* One MetricProfile. It takes root, name, spec and checksum, and hooks if it is to be a hook. */ -}}
+{{- define "autoscale-operator.metricProfile" -}}
+apiVersion: autoscale.example.com/v1alpha1
+kind: MetricProfile
+metadata:
+  name: {{ .name }}
+  labels:
+    {{- include "autoscale-operator.labels" .root | nindent 4 }}
+  annotations:
+    meta.helm.sh/release-name: {{ .root.Release.Name | quote }}
+    meta.helm.sh/release-namespace: {{ .root.Release.Namespace | quote }}
+    # A revision that has the profile only as a hook does not list it, so a rollback would delete it.
+    helm.sh/resource-policy: keep
+    {{- with .checksum }}
+    autoscale.example.com/chart-checksum: {{ quote . }}
+    {{- end }}
+    {{- with .hooks }}
+    helm.sh/hook: {{ . }}
+    {{- end }}
+spec:
+  {{- toYaml .spec | nindent 2 }}
 {{- end -}}
 
-{{- define "autoscale-operator.memoryUsage" -}}
-sum by (pod) (max by (pod, container) (container_memory_working_set_bytes{namespace=$namespace, container!=""}))
+{{- /* The webhook's match condition that lets the chart write its own profiles, which it does with
+a new checksum. The pods that would validate them may be down, or still run the previous
+configuration. Any other edit keeps the checksum and is validated. */ -}}
+{{- define "autoscale-operator.profileMatchCondition" -}}
+- name: not-written-by-the-chart
+  expression: >-
+    !(object.metadata.name in {{ .Files.Get "files/metricprofiles.yaml" | fromYaml | keys | sortAlpha | toJson }}) ||
+    object.metadata.?annotations[?'autoscale.example.com/chart-checksum'].orValue('') ==
+    (oldObject == null ? '' : oldObject.metadata.?annotations[?'autoscale.example.com/chart-checksum'].orValue(''))
 {{- end -}}
 
-{{- define "autoscale-operator.requests" -}}
-sum by (pod) (max by (pod, container) (kube_pod_container_resource_requests{namespace=$namespace, resource={{ quote . }}}))
-{{- end -}}
-
-{{- /* A pod that is starting may use much CPU and serves nothing yet. It counts once it was
-ready, or after five minutes: an overloaded pod is not ready either. */ -}}
-{{- define "autoscale-operator.startedPods" -}}
-and on (pod) (
-  max_over_time(kube_pod_status_ready{namespace=$namespace, condition="true"}[5m]) == 1
-  or kube_pod_start_time{namespace=$namespace} < time() - 300
-)
-{{- end -}}
-
-{{- define "autoscale-operator.podsOfTarget" -}}
-and on (pod) (
-  label_replace(kube_pod_owner{namespace=$namespace, owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
-  and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind="Deployment", owner_name=$target}
-)
-{{- end -}}
-
-{{- /* The share of the running pods that have the metric: it falls where a kubelet does not
-answer. A new pod has a minute for its first sample, or each scale-up would lower the share. */ -}}
-{{- define "autoscale-operator.measuredPods" -}}
-minHealthyShare: "0.9"
-query: |
-  avg(
-    (
-      group by (pod) ({{ . }}{namespace=$namespace, container!=""})
-      or 0 * group by (pod) (
-        kube_pod_status_phase{namespace=$namespace, phase="Running"} == 1
-        and on (pod) kube_pod_start_time{namespace=$namespace} < time() - 60
-      )
-    )
-    {{- include "autoscale-operator.podsOfTarget" . | nindent 4 }}
-  )
+{{- /* An older CRD would silently drop perPod. */ -}}
+{{- define "autoscale-operator.refuseOutdatedProfileCRD" -}}
+{{- if not .Values.crds.enabled }}
+{{- $crd := lookup "apiextensions.k8s.io/v1" "CustomResourceDefinition" "" "metricprofiles.autoscale.example.com" }}
+{{- range dig "spec" "versions" list $crd }}
+{{- if not (dig "schema" "openAPIV3Schema" "properties" "spec" "properties" "perPod" "" .) }}
+{{- fail "crds.enabled is false, and the cluster's MetricProfile CRD is too old for the chart's profiles: it has no spec.perPod. Update the CRDs first: upgrade the release that has them, or run kubectl apply --server-side --force-conflicts -f config/crd" }}
+{{- end }}
+{{- end }}
+{{- end }}
 {{- end -}}

@@ -75,7 +75,7 @@ spec:
     {{- toYaml .Values.certificates.issuerRef | nindent 4 }}
     {{- end }}
 {{- end }}
-{{- if eq .Values.certificates.mode "generated" }}
+{{- if eq (include "autoscale-operator.certMode" .) "generated" }}
 apiVersion: v1
 kind: Secret
 metadata:

@@ -1,29 +1,28 @@
-{{- /* MetricProfiles for the metrics that kube-prometheus-stack collects by default
-(docs/metric-profiles.md#profiles-of-the-chart). A new one is a hook at the install, because it
-needs the CRD and the webhook, for which --wait waits. Otherwise it is an object of the release. */ -}}
-{{- if .Values.metricProfiles.enabled }}
+{{- /* The profiles of files/metricprofiles.yaml (docs/chart.md#metricprofiles).
+
+Hooks write them, because hooks run after the release's CRDs and webhook configurations are in
+place. Helm 3 would also never update a custom resource in the upgrade that adopts it. A profile
+that exists is listed in the release as well, exactly as it is stored: Helm then checks who owns
+it, and a rollback finds it. */ -}}
+{{- if (.Values.metricProfiles).enabled }}
+{{- include "autoscale-operator.refuseOutdatedProfileCRD" . }}
 {{- $served := .Capabilities.APIVersions.Has "autoscale.example.com/v1alpha1/MetricProfile" }}
-{{- range $name, $spec := include "autoscale-operator.metricProfiles" . | fromYaml }}
+{{- range $name, $spec := include "autoscale-operator.metricProfiles" . | fromJson }}
+{{- $wanted := dict "root" $ "name" $name "spec" $spec "checksum" (toJson $spec | sha256sum) }}
+{{- $hooks := "post-install,post-upgrade,post-rollback" }}
+{{- $stored := and $served (lookup "autoscale.example.com/v1alpha1" "MetricProfile" "" $name) }}
+{{- if $stored }}
+{{- $checksum := dig "metadata" "annotations" "autoscale.example.com/chart-checksum" "" $stored }}
 ---
-apiVersion: autoscale.example.com/v1alpha1
-kind: MetricProfile
-metadata:
-  name: {{ $name }}
-  labels:
-    {{- include "autoscale-operator.labels" $ | nindent 4 }}
-  annotations:
-    meta.helm.sh/release-name: {{ $.Release.Name }}
-    meta.helm.sh/release-namespace: {{ $.Release.Namespace }}
-    # The first revision does not list the hooks, so a rollback to it would delete them.
-    helm.sh/resource-policy: keep
-    {{- if and $.Release.IsInstall (not (and $served (lookup "autoscale.example.com/v1alpha1" "MetricProfile" "" $name))) }}
-    helm.sh/hook: post-install
-    {{- end }}
-spec:
-  endpoint: {{ (first $.Values.config.endpoints).name }}
-  semantics: Total
-  allowedNamespaces: ["*"]
-  requireNamespaceMatcher: true
-  {{- toYaml $spec | nindent 2 }}
+{{ include "autoscale-operator.metricProfile" (dict "root" $ "name" $name "spec" $stored.spec "checksum" $checksum) }}
+{{- if and (eq $checksum $wanted.checksum) $stored.spec.perPod }}
+{{- $hooks = "post-rollback" }}
+{{- end }}
+{{- else if and $.Release.IsUpgrade (not $served) }}
+{{- /* helm template --is-upgrade renders plain objects, for other tools to apply. */}}
+{{- $hooks = "" }}
+{{- end }}
+---
+{{ include "autoscale-operator.metricProfile" (set $wanted "hooks" $hooks) }}
 {{- end }}
 {{- end }}

@@ -29,15 +29,50 @@ spec:
       {{- end }}
       {{- if .Values.metrics.secure }}
       scheme: https
+      {{- with include "autoscale-operator.scraper" . }}
+      authorization:
+        credentials:
+          name: {{ . }}
+          key: token
+      {{- else }}
       bearerTokenFile: /var/run/secrets/kubernetes.io/serviceaccount/token
+      {{- end }}
       tlsConfig:
         # The certificate is issued for the webhooks' Service.
         serverName: {{ $name }}-webhook.{{ .Release.Namespace }}.svc
         ca:
+          {{- if hasKey (.Values.webhook.serviceAnnotations | default dict) "service.beta.openshift.io/serving-cert-secret-name" }}
+          # OpenShift's service CA is not in the Secret, but in this ConfigMap of every namespace.
+          configMap:
+            name: openshift-service-ca.crt
+            key: service-ca.crt
+          {{- else }}
           secret:
             name: {{ include "autoscale-operator.certSecret" . }}
             key: ca.crt
+          {{- end }}
       {{- end }}
+{{- end }}
+{{- with include "autoscale-operator.scraper" . }}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: {{ . }}
+  namespace: {{ $.Release.Namespace }}
+  labels:
+    {{- include "autoscale-operator.labels" $ | nindent 4 }}
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  name: {{ . }}
+  namespace: {{ $.Release.Namespace }}
+  labels:
+    {{- include "autoscale-operator.labels" $ | nindent 4 }}
+  annotations:
+    kubernetes.io/service-account.name: {{ . }}
+type: kubernetes.io/service-account-token
 {{- end }}
 {{- if and .Values.metrics.enabled .Values.metrics.prometheusRule.enabled }}
 ---

@@ -59,16 +59,18 @@ spec:
       to:
         {{- toYaml . | nindent 8 }}
       {{- end }}
+    {{- with include "autoscale-operator.endpointPorts" . | fromJsonArray }}
     # The endpoints of the configuration, and their proxies.
     - ports:
-        {{- range include "autoscale-operator.endpointPorts" . | fromJsonArray }}
+        {{- range . }}
         - port: {{ . }}
           protocol: TCP
         {{- end }}
-      {{- with .Values.networkPolicy.endpointsTo }}
+      {{- with $.Values.networkPolicy.endpointsTo }}
       to:
         {{- toYaml . | nindent 8 }}
       {{- end }}
+    {{- end }}
 {{- end }}
 
 {{- /* The ports of all endpoints, of where they get tokens, and of the proxies of both; and

@@ -50,7 +50,7 @@ rules:
     resources: [tokenreviews]
     verbs: [create]
   {{- end }}
-  {{- if or $secureMetrics .Values.config.claims.requirePermission }}
+  {{- if or $secureMetrics ((include "autoscale-operator.configValues" . | fromJson).claims).requirePermission }}
   - apiGroups: [authorization.k8s.io]
     resources: [subjectaccessreviews]
     verbs: [create]
@@ -143,7 +143,11 @@ roleRef:
 subjects:
   {{- $subjects | nindent 2 }}
 {{- end }}
-{{- if and $secureMetrics .Values.metrics.readers }}
+{{- $readers := .Values.metrics.readers | default list }}
+{{- with include "autoscale-operator.scraper" . }}
+{{- $readers = append $readers (dict "name" . "namespace" $.Release.Namespace) }}
+{{- end }}
+{{- if and $secureMetrics $readers }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -166,7 +170,7 @@ roleRef:
   kind: ClusterRole
   name: {{ $name }}-scraper
 subjects:
-  {{- range .Values.metrics.readers }}
+  {{- range $readers }}
   - kind: ServiceAccount
     name: {{ .name }}
     namespace: {{ .namespace }}
@@ -225,6 +229,24 @@ rules:
 - apiGroups: [apps]
   resources: [deployments/scale]
   verbs: [get, update]
+# Which pods are ready and what they request. A namespace is watched only while an AutoScaler needs it.
+- apiGroups: [""]
+  resources: [pods]
+  verbs: [list, watch]
+- apiGroups: [metrics.k8s.io]
+  resources: [pods]
+  verbs: [list]
+{{- /* In these two groups, the name of a metric is part of the resource. */}}
+{{- if (.Values.config.metricsAPIs).custom }}
+- apiGroups: [custom.metrics.k8s.io]
+  resources: ["*"]
+  verbs: [get]
+{{- end }}
+{{- if (.Values.config.metricsAPIs).external }}
+- apiGroups: [external.metrics.k8s.io]
+  resources: ["*"]
+  verbs: [list]
+{{- end }}
 - apiGroups: ["", events.k8s.io]
   resources: [events]
   verbs: [create, patch]

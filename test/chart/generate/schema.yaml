@@ -96,6 +96,20 @@ definitions:
   proxyHeader: {type: object, additionalProperties: {type: array, items: {type: string}}}
   step: {anyOf: [{type: integer, minimum: 1, maximum: 100000}, {type: string, pattern: '^[1-9][0-9]{0,3}%$'}]}
   share: {type: string, pattern: '^(0(\.[0-9]{1,6})?|1(\.0{1,6})?|(0|[1-9][0-9]{0,2}|1000)m)$'}
+  scalingRules:
+    type: object
+    properties:
+      selectPolicy: {type: string, enum: [Max, Min, Disabled]}
+      policies:
+        type: array
+        maxItems: 16
+        items:
+          type: object
+          required: [type, value, periodSeconds]
+          properties:
+            type: {type: string, enum: [Pods, Percent]}
+            value: {type: integer, minimum: 1, maximum: 100000}
+            periodSeconds: {type: integer, minimum: 1, maximum: 3600}
 properties:
   replicaCount: {type: integer, minimum: 1}
   image:
@@ -110,6 +124,7 @@ properties:
     items: {type: object, required: [name], properties: {name: {$ref: '#/definitions/name'}}}
   nameOverride: {type: string, pattern: '^([a-z]([-a-z0-9]*[a-z0-9])?)?$', maxLength: 50}
   fullnameOverride: {type: string, pattern: '^([a-z]([-a-z0-9]*[a-z0-9])?)?$', maxLength: 50}
+  openshift: {type: boolean}
   serviceAccount:
     type: object
     properties:
@@ -124,15 +139,14 @@ properties:
   watchNamespaces: {type: array, uniqueItems: true, items: {$ref: '#/definitions/namespace'}}
   config:
     type: object
-    required: [endpoints]
     properties:
       limits:
         type: object
         properties:
           maxReplicas: {type: integer, minimum: 1, maximum: 100000}
+          max_replicas: {deprecated: true, type: integer, minimum: 1, maximum: 100000}
       endpoints:
         type: array
-        minItems: 1
         items:
           type: object
           required: [name, url]
@@ -145,6 +159,9 @@ properties:
               propertyNames: {not: {enum: [query, time, timeout]}}
             maxResponseBytes: {type: integer, minimum: 1, maximum: 67108864}
             maxConcurrentQueries: {type: integer, minimum: 1, maximum: 1000}
+            max_response_bytes: {deprecated: true, type: integer, minimum: 1, maximum: 67108864}
+            max_concurrent_queries: {deprecated: true, type: integer, minimum: 1, maximum: 1000}
+            max_queries_per_minute: {deprecated: true, type: integer, minimum: 1, maximum: 600000}
             basic_auth:
               type: object
               required: [password_file]
@@ -202,6 +219,11 @@ properties:
                 properties:
                   values: {type: array, items: {type: string}}
                   files: {type: array, items: {$ref: '#/definitions/file'}}
+      metricsAPIs:
+        type: object
+        properties:
+          custom: {type: boolean}
+          external: {type: boolean}
       managers:
         type: array
         items:
@@ -218,6 +240,9 @@ properties:
         properties:
           pollIntervalSeconds: {type: integer, minimum: 5, maximum: 3600}
           claimPolicy: {type: string, enum: [Reject, Wait]}
+          poll_interval_seconds: {deprecated: true, type: integer, minimum: 5, maximum: 3600}
+          max_age_seconds: {deprecated: true, type: integer, minimum: 1, maximum: 3600}
+          claim_policy: {deprecated: true, type: string, enum: [Reject, Wait]}
           behavior:
             type: object
             properties:
@@ -234,28 +259,50 @@ properties:
               scaleDownMinIntervalSeconds: {type: integer, minimum: 0, maximum: 86400}
               toleranceUp: {$ref: '#/definitions/share'}
               toleranceDown: {$ref: '#/definitions/share'}
+              scaleUp: {$ref: '#/definitions/scalingRules'}
+              scaleDown: {$ref: '#/definitions/scalingRules'}
+              scale_up_max_step: {deprecated: true, type: integer, minimum: 1, maximum: 100000}
+              scale_up_rate:
+                deprecated: true
+                type: object
+                required: [max_replicas, period_seconds]
+                properties:
+                  max_replicas: {type: integer, minimum: 1, maximum: 100000}
+                  period_seconds: {type: integer, minimum: 1, maximum: 3600}
+              scale_up_stabilization_seconds: {deprecated: true, type: integer, minimum: 0, maximum: 3600}
+              scale_down_max_step: {deprecated: true, type: integer, minimum: 1, maximum: 100000}
+              scale_down_stabilization_seconds: {deprecated: true, type: integer, minimum: 0, maximum: 86400}
+              scale_down_min_interval_seconds: {deprecated: true, type: integer, minimum: 0, maximum: 86400}
+              tolerance_up: {deprecated: true, allOf: [{$ref: '#/definitions/share'}]}
+              tolerance_down: {deprecated: true, allOf: [{$ref: '#/definitions/share'}]}
       claims:
         type: object
         properties:
           requirePermission: {type: boolean}
+          require_permission: {deprecated: true, type: boolean}
       rules:
         type: array
         maxItems: 50
         items:
           type: object
           required: [name, action, expression]
-          anyOf: [{required: [message]}, {required: [messageExpression]}]
+          anyOf: [{required: [message]}, {required: [messageExpression]}, {required: [message_expression]}]
           properties:
             name: {type: string, pattern: '^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$'}
             action: {type: string, enum: [Deny, Warn]}
             expression: {type: string, minLength: 1, maxLength: 16384}
             message: {type: string, maxLength: 1024}
             messageExpression: {type: string, maxLength: 16384}
+            message_expression: {deprecated: true, type: string, maxLength: 16384}
             field: {type: string, pattern: '^(spec|metadata)'}
   metricProfiles:
     type: object
     properties:
       enabled: {type: boolean}
+      labelMatchers:
+        type: object
+        additionalProperties: {type: string}
+        propertyNames: {pattern: '^[a-zA-Z_][a-zA-Z0-9_]*$', not: {enum: [__name__, namespace]}}
   endpointSecrets:
     type: array
     items:
@@ -293,7 +340,7 @@ properties:
   certificates:
     type: object
     properties:
-      mode: {enum: [cert-manager, provided, generated]}
+      mode: {enum: [cert-manager, provided, generated, self-managed]}
       secretName: {type: string, pattern: '^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$', maxLength: 253}
       issuerRef:
         type: object

@@ -4,6 +4,7 @@ package chart
 
 import (
 	"fmt"
+	"maps"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -29,8 +30,8 @@ const (
 	// MutatingAdmissionPolicy is the API version with which the guard keeps a replica
 	// count and lets the rest of an update through.
 	MutatingAdmissionPolicy = "admissionregistration.k8s.io/v1/MutatingAdmissionPolicy"
-	// OldestKubernetes is the oldest version that the chart supports, and the oldest that the
-	// API server of the tests can emulate; see decision 0029.
+	// OldestKubernetes is the oldest version that the API server of the tests can emulate. The
+	// chart supports older ones.
 	OldestKubernetes = "1.34"
 )
 
@@ -45,6 +46,8 @@ type Release struct {
 	APIVersions []string
 	// Stored are the objects that templates find by lookup.
 	Stored []*unstructured.Unstructured
+	// Upgrade renders the release as helm upgrade does.
+	Upgrade bool
 	// SkipSchemaValidation accepts values that the schema refuses.
 	SkipSchemaValidation bool
 	// CreateNamespace adds the release's namespace, as the first object.
@@ -88,6 +91,15 @@ func Render(release Release, values map[string]any) ([]*unstructured.Unstructure
 	return objects, nil
 }
 
+// MetricProfiles returns the profiles of a release as plain objects, for installing them without
+// Helm. Render leaves them out, because Helm installs them as hooks.
+func MetricProfiles(release Release, values map[string]any) ([]*unstructured.Unstructured, error) {
+	// The chart renders plain objects for an upgrade that does not know the cluster.
+	release.Upgrade, release.APIVersions, release.Stored = true, nil, nil
+	objects, err := Render(release, values)
+	return slices.DeleteFunc(objects, func(o *unstructured.Unstructured) bool { return o.GetKind() != "MetricProfile" }), err
+}
+
 func (r *Release) defaults() error {
 	if r.Name == "" {
 		r.Name = Name
@@ -110,6 +122,20 @@ func (r *Release) defaults() error {
 
 // Files returns the output of each template as text, and fills in the release's defaults.
 func Files(r *Release, values map[string]any) (map[string]string, error) {
+	files, err := renderTemplates(r, values)
+	maps.DeleteFunc(files, func(name, _ string) bool { return strings.HasSuffix(name, notesFile) })
+	return files, err
+}
+
+const notesFile = "/templates/NOTES.txt"
+
+// Notes returns what Helm prints after an install or an upgrade.
+func Notes(release Release, values map[string]any) (string, error) {
+	files, err := renderTemplates(&release, values)
+	return files[Name+notesFile], err
+}
+
+func renderTemplates(r *Release, values map[string]any) (map[string]string, error) {
 	if err := r.defaults(); err != nil {
 		return nil, err
 	}
@@ -131,20 +157,11 @@ func Files(r *Release, values map[string]any) (map[string]string, error) {
 	capabilities.KubeVersion = *version
 	capabilities.APIVersions = slices.Concat(r.APIVersions, common.DefaultVersionSet)
 	top, err := util.ToRenderValuesWithSchemaValidation(chart, values,
-		common.ReleaseOptions{Name: r.Name, Namespace: r.Namespace, Revision: 1, IsInstall: true}, capabilities, r.SkipSchemaValidation)
+		common.ReleaseOptions{Name: r.Name, Namespace: r.Namespace, Revision: 1, IsInstall: !r.Upgrade, IsUpgrade: r.Upgrade}, capabilities, r.SkipSchemaValidation)
 	if err != nil {
 		return nil, err
 	}
-	files, err := engine.RenderWithClientProvider(chart, top, lookup(r.Stored))
-	if err != nil {
-		return nil, err
-	}
-	for name := range files {
-		if strings.HasSuffix(name, "/NOTES.txt") {
-			delete(files, name)
-		}
-	}
-	return files, nil
+	return engine.RenderWithClientProvider(chart, top, lookup(r.Stored))
 }
 
 // Set parses values as the flag --set of Helm. It panics on a mistake, as it is for values

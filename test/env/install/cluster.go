@@ -43,11 +43,8 @@ func ApplyPolicies(ctx context.Context, admin *rest.Config, policies []*unstruct
 // applyAll applies objects in their order, and waits until the API server serves the CRDs
 // and enforces the policies among them.
 func applyAll(ctx context.Context, c client.Client, objects []*unstructured.Unstructured) error {
-	for _, o := range objects {
-		err := c.Apply(ctx, client.ApplyConfigurationFromUnstructured(o.DeepCopy()), client.FieldOwner(fieldManager), client.ForceOwnership)
-		if err != nil {
-			return fmt.Errorf("%s %s: %w", o.GetKind(), o.GetName(), err)
-		}
+	if err := applyEach(ctx, c, objects); err != nil {
+		return err
 	}
 	for _, o := range objects {
 		if o.GetKind() == "CustomResourceDefinition" {
@@ -57,6 +54,16 @@ func applyAll(ctx context.Context, c client.Client, objects []*unstructured.Unst
 		}
 	}
 	return waitEnforced(ctx, c)
+}
+
+func applyEach(ctx context.Context, c client.Client, objects []*unstructured.Unstructured) error {
+	for _, o := range objects {
+		err := c.Apply(ctx, client.ApplyConfigurationFromUnstructured(o.DeepCopy()), client.FieldOwner(fieldManager), client.ForceOwnership)
+		if err != nil {
+			return fmt.Errorf("%s %s: %w", o.GetKind(), o.GetName(), err)
+		}
+	}
+	return nil
 }
 
 // waitServed waits until objects of a CRD can be listed.

@@ -109,6 +109,10 @@ func apply(ctx context.Context, admin *rest.Config, options Options) (*Installat
 	if err != nil {
 		return nil, err
 	}
+	profiles, err := chart.MetricProfiles(release, options.values())
+	if err != nil {
+		return nil, err
+	}
 	i := newInstallation(&options)
 	objects, account, err := i.adapt(rendered)
 	if err != nil {
@@ -119,6 +123,10 @@ func apply(ctx context.Context, admin *rest.Config, options Options) (*Installat
 		return nil, err
 	}
 	if err := applyAll(ctx, c, objects); err != nil {
+		return nil, err
+	}
+	// The webhook lets the chart's own profiles pass, so the operator need not run yet.
+	if err := applyEach(ctx, c, profiles); err != nil {
 		return nil, err
 	}
 	if i.Config, err = login(ctx, admin, release.Namespace, account, i.Kubeconfig); err != nil {

@@ -74,8 +74,10 @@ spec:
   restartPolicy: Never
   securityContext:
     runAsNonRoot: true
+    {{- if not (include "autoscale-operator.openshift" .) }}
     runAsUser: 65532
     runAsGroup: 65532
+    {{- end }}
     seccompProfile:
       type: RuntimeDefault
   containers:

@@ -179,6 +179,19 @@ rules:
   - update
 - apiGroups:
   - ""
+  resources:
+  - pods
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - metrics.k8s.io
+  resources:
+  - pods
+  verbs:
+  - list
+- apiGroups:
+  - ""
   - events.k8s.io
   resources:
   - events
@@ -542,6 +555,7 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration
 metadata:
   annotations:
+    admissions.enforcer/disabled: "true"
     autoscale.example.com/watch-namespaces: '*'
     cert-manager.io/inject-ca-from: autoscale-operator-system/autoscale-operator-serving
   labels:
@@ -585,6 +599,7 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata:
   annotations:
+    admissions.enforcer/disabled: "true"
     autoscale.example.com/watch-namespaces: '*'
     cert-manager.io/inject-ca-from: autoscale-operator-system/autoscale-operator-serving
   labels:

@@ -203,9 +203,17 @@ data:
         version: v1
     defaults:
       behavior:
+        scaleDown:
+          selectPolicy: Max
         scaleDownMaxStep: 2
         scaleDownMinIntervalSeconds: 60
         scaleDownStabilizationSeconds: 600
+        scaleUp:
+          policies:
+          - periodSeconds: 60
+            type: Percent
+            value: 50
+          selectPolicy: Min
         scaleUpMaxStep: 10
         scaleUpRate:
           maxReplicas: 40
@@ -224,6 +232,9 @@ data:
         message: more than 200 replicas need more nodes than there are
         messageExpression: '"{{" + string(object.spec.maxReplicas) + "}}"'
         name: large
+    metricsAPIs:
+      custom: true
+      external: true
   webhook-client-ca.crt: |
     -----BEGIN CERTIFICATE-----
     -----END CERTIFICATE-----
@@ -362,6 +373,31 @@ rules:
   verbs:
   - get
   - update
+- apiGroups:
+  - ""
+  resources:
+  - pods
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - metrics.k8s.io
+  resources:
+  - pods
+  verbs:
+  - list
+- apiGroups:
+  - custom.metrics.k8s.io
+  resources:
+  - '*'
+  verbs:
+  - get
+- apiGroups:
+  - external.metrics.k8s.io
+  resources:
+  - '*'
+  verbs:
+  - list
 - apiGroups:
   - ""
   - events.k8s.io
@@ -659,7 +695,7 @@ spec:
   template:
     metadata:
       annotations:
-        checksum/config: de54084a98ca20600e2bdb095ca1cc73899e8cbe6fca3c5736c4dd2327ae1abc
+        checksum/config: f3feb5c0397bb9aab0e96fcdba2ffca18d08a3695191798b9e524f6923019e72
         example.com/annotation: "yes"
         kubectl.kubernetes.io/default-container: manager
       labels:
@@ -862,6 +898,7 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration
 metadata:
   annotations:
+    admissions.enforcer/disabled: "true"
     autoscale.example.com/watch-namespaces: production
     cert-manager.io/inject-ca-from: autoscale-operator-system/autoscale-operator-scaler-serving
     example.com/inject: "yes"
@@ -912,6 +949,7 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata:
   annotations:
+    admissions.enforcer/disabled: "true"
     autoscale.example.com/watch-namespaces: production
     cert-manager.io/inject-ca-from: autoscale-operator-system/autoscale-operator-scaler-serving
     example.com/inject: "yes"

@@ -6,5 +6,6 @@ metrics:
 podDisruptionBudget:
   enabled: false
 config:
+  endpoints: []
   managers: []
 topologySpreadConstraints: []

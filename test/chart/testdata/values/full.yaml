@@ -98,6 +98,9 @@ config:
       basic_auth:
         username_file: prometheus/username
         password_file: prometheus/password
+  metricsAPIs:
+    custom: true
+    external: true
   managers:
     - group: scaling.example.com
       version: v1
@@ -118,6 +121,12 @@ config:
       scaleDownMinIntervalSeconds: 60
       toleranceUp: "0.05"
       toleranceDown: "0.1"
+      scaleUp:
+        selectPolicy: Min
+        policies:
+          - {type: Percent, value: 50, periodSeconds: 60}
+      scaleDown:
+        selectPolicy: Max
   claims:
     requirePermission: true
   rules:
@@ -129,6 +138,8 @@ config:
       messageExpression: '"{{" + string(object.spec.maxReplicas) + "}}"'
 metricProfiles:
   enabled: true
+  labelMatchers:
+    cluster: production-1
 endpointSecrets:
   - name: prometheus
     keys: [key.json, password, username, ca.crt, tls.crt, tls.key, tenant, token, secret]

@@ -13,5 +13,6 @@ webhook:
   serviceAnnotations:
     service.beta.openshift.io/serving-cert-secret-name: scaler-tls
 replicaCount: 1
+openshift: true
 metrics:
   enabled: false

@@ -1,0 +1,215 @@
+# The chart's MetricProfiles by name, for the metrics of kube-prometheus-stack. The chart adds the
+# endpoint, and inserts metricProfiles.labelMatchers after each namespace=$namespace. The kubectl
+# plugin embeds this file too.
+#
+# perPod.query drives live scaling. It reads neither $target nor kube-state-metrics, so one query
+# serves a whole namespace. In those that read cAdvisor:
+#   - topk keeps the newest series of each container. The others are duplicates from a second
+#     scrape, or belong to a container that has since been restarted.
+#   - cAdvisor sets its own timestamps, so Prometheus can return a series for five minutes after
+#     it ended. A container has ended if it is 30 s behind its pod, and a pod if it is 90 s old.
+#   - A container with a single sample has no rate yet. -Inf then removes its whole pod.
+#
+# query is the total for the forecast and for replay, and freshness guards it. In a percentage:
+#   - The requests include those of native sidecars.
+#   - A container without a request turns the total into +Inf, which is dropped. This also covers
+#     most pods with pod-level requests, which kube-state-metrics does not export.
+#   - A starting pod's CPU counts once it has been Ready, or after five minutes, because an
+#     overloaded pod is not Ready either.
+cpu:
+  semantics: Total
+  allowedNamespaces: ["*"]
+  requireNamespaceMatcher: true
+  perPod:
+    resource: cpu
+    relativeToRequest: true
+    # irate spans one scrape interval, and its newer sample can be another interval old.
+    windowSeconds: 60
+    query: &cpuPerPod |
+      sum by (pod) (
+        (
+          irate(container_cpu_usage_seconds_total{namespace=$namespace, container!="", container!="POD"}[3m])
+          or container_cpu_usage_seconds_total{namespace=$namespace, container!="", container!="POD"} - Inf
+        )
+        and topk by (pod, container) (1,
+          timestamp(container_cpu_usage_seconds_total{namespace=$namespace, container!="", container!="POD"})
+          >= on (pod) group_left ()
+          (max by (pod) (timestamp(container_cpu_usage_seconds_total{namespace=$namespace, container!="", container!="POD"})) > time() - 90) - 30
+        )
+      ) >= 0
+  query: |
+    100 * sum(
+      sum by (pod) (max by (pod, container) (irate(container_cpu_usage_seconds_total{namespace=$namespace, container!="", container!="POD"}[3m])))
+      / clamp_min(sum by (pod) (max by (pod, container) (
+        kube_pod_container_resource_requests{namespace=$namespace, resource="cpu"}
+        or kube_pod_container_info{namespace=$namespace} - Inf
+        or kube_pod_init_container_info{namespace=$namespace, restart_policy="Always"} - Inf
+        or (
+          kube_pod_init_container_resource_requests{namespace=$namespace, resource="cpu"}
+          and on (pod, container) kube_pod_init_container_info{namespace=$namespace, restart_policy="Always"}
+        )
+      )), 0)
+      and on (pod) (
+        max_over_time(kube_pod_status_ready{namespace=$namespace, condition="true"}[5m]) == 1
+        or kube_pod_start_time{namespace=$namespace} < time() - 300
+      )
+      and on (pod) (
+        label_replace(kube_pod_owner{namespace=$namespace, owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
+        and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind="Deployment", owner_name=$target}
+      )
+    ) < Inf
+  # The share of the running pods that have the metric. A new pod has a minute for its first
+  # sample, or every scale-up would lower the share.
+  freshness: &cpuFreshness
+    minHealthyShare: "0.9"
+    query: |
+      avg(
+        (
+          group by (pod) (container_cpu_usage_seconds_total{namespace=$namespace, container!=""})
+          or 0 * group by (pod) (
+            kube_pod_status_phase{namespace=$namespace, phase="Running"} == 1
+            and on (pod) kube_pod_start_time{namespace=$namespace} < time() - 60
+          )
+        )
+        and on (pod) (
+          label_replace(kube_pod_owner{namespace=$namespace, owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
+          and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind="Deployment", owner_name=$target}
+        )
+      )
+
+cpu-cores:
+  semantics: Total
+  allowedNamespaces: ["*"]
+  requireNamespaceMatcher: true
+  perPod:
+    resource: cpu
+    windowSeconds: 60
+    query: *cpuPerPod
+  query: |
+    sum(
+      max by (pod, container) (irate(container_cpu_usage_seconds_total{namespace=$namespace, container!="", container!="POD"}[3m]))
+      and on (pod) (
+        max_over_time(kube_pod_status_ready{namespace=$namespace, condition="true"}[5m]) == 1
+        or kube_pod_start_time{namespace=$namespace} < time() - 300
+      )
+      and on (pod) (
+        label_replace(kube_pod_owner{namespace=$namespace, owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
+        and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind="Deployment", owner_name=$target}
+      )
+    )
+  freshness: *cpuFreshness
+
+memory:
+  semantics: Total
+  allowedNamespaces: ["*"]
+  requireNamespaceMatcher: true
+  perPod:
+    resource: memory
+    relativeToRequest: true
+    query: &memoryPerPod |
+      sum by (pod) (
+        container_memory_working_set_bytes{namespace=$namespace, container!="", container!="POD"}
+        and topk by (pod, container) (1,
+          timestamp(container_memory_working_set_bytes{namespace=$namespace, container!="", container!="POD"})
+          >= on (pod) group_left ()
+          (max by (pod) (timestamp(container_memory_working_set_bytes{namespace=$namespace, container!="", container!="POD"})) > time() - 90) - 30
+        )
+      )
+  query: |
+    100 * sum(
+      sum by (pod) (max by (pod, container) (container_memory_working_set_bytes{namespace=$namespace, container!="", container!="POD"}))
+      / clamp_min(sum by (pod) (max by (pod, container) (
+        kube_pod_container_resource_requests{namespace=$namespace, resource="memory"}
+        or kube_pod_container_info{namespace=$namespace} - Inf
+        or kube_pod_init_container_info{namespace=$namespace, restart_policy="Always"} - Inf
+        or (
+          kube_pod_init_container_resource_requests{namespace=$namespace, resource="memory"}
+          and on (pod, container) kube_pod_init_container_info{namespace=$namespace, restart_policy="Always"}
+        )
+      )), 0)
+      and on (pod) (
+        label_replace(kube_pod_owner{namespace=$namespace, owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
+        and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind="Deployment", owner_name=$target}
+      )
+    ) < Inf
+  freshness: &memoryFreshness
+    minHealthyShare: "0.9"
+    query: |
+      avg(
+        (
+          group by (pod) (container_memory_working_set_bytes{namespace=$namespace, container!=""})
+          or 0 * group by (pod) (
+            kube_pod_status_phase{namespace=$namespace, phase="Running"} == 1
+            and on (pod) kube_pod_start_time{namespace=$namespace} < time() - 60
+          )
+        )
+        and on (pod) (
+          label_replace(kube_pod_owner{namespace=$namespace, owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
+          and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind="Deployment", owner_name=$target}
+        )
+      )
+
+memory-bytes:
+  semantics: Total
+  allowedNamespaces: ["*"]
+  requireNamespaceMatcher: true
+  perPod:
+    resource: memory
+    query: *memoryPerPod
+  query: |
+    sum(
+      max by (pod, container) (container_memory_working_set_bytes{namespace=$namespace, container!="", container!="POD"})
+      and on (pod) (
+        label_replace(kube_pod_owner{namespace=$namespace, owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
+        and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind="Deployment", owner_name=$target}
+      )
+    )
+  freshness: *memoryFreshness
+
+# A container that is scraped twice, through two Services or by two Prometheus replicas, counts once.
+http-requests:
+  semantics: Total
+  allowedNamespaces: ["*"]
+  requireNamespaceMatcher: true
+  parameters:
+    - name: metric
+      pattern: http_[a-z_]+_(total|count)
+      default: http_requests_total
+  perPod:
+    windowSeconds: 60
+    # irate ignores that a series has ended, and the plain selector does not.
+    query: |
+      sum by (pod) (
+        max by (pod, container) (
+          sum by (pod, container, instance, job, service, prometheus_replica) (
+            irate({__name__=$metric, namespace=$namespace, pod!=""}[3m])
+            and {__name__=$metric, namespace=$namespace, pod!=""}
+          )
+        )
+      )
+  query: |
+    sum(
+      max by (pod, container) (
+        sum by (pod, container, instance, job, service, prometheus_replica) (
+          irate({__name__=$metric, namespace=$namespace}[3m])
+        )
+      )
+      and on (pod) (
+        label_replace(kube_pod_owner{namespace=$namespace, owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
+        and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind="Deployment", owner_name=$target}
+      )
+    )
+  freshness:
+    minHealthyShare: "0.9"
+    query: |
+      avg(
+        up{namespace=$namespace} and on (job) {__name__=$metric, namespace=$namespace}
+        and on (pod) (
+          max_over_time(kube_pod_status_ready{namespace=$namespace, condition="true"}[5m]) == 1
+          or kube_pod_start_time{namespace=$namespace} < time() - 300
+        )
+        and on (pod) (
+          label_replace(kube_pod_owner{namespace=$namespace, owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
+          and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind="Deployment", owner_name=$target}
+        )
+      )
