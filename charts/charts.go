@@ -1,4 +1,4 @@
-// Package charts gives Go programs the MetricProfiles that the Helm chart installs.
+// Package charts gives Go programs the Helm chart's default values and MetricProfiles.
 package charts
 
 import (
@@ -15,6 +15,12 @@ import (
 
 //go:embed autoscale-operator/files/metricprofiles.yaml
 var profileSpecs []byte
+
+//go:embed autoscale-operator/values.yaml
+var defaultValues string
+
+// DefaultValues returns the chart's values.yaml.
+func DefaultValues() []byte { return []byte(defaultValues) }
 
 // defaultEndpoint is the name of the first endpoint in the chart's default values.
 const defaultEndpoint = "main"

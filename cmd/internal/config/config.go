@@ -50,6 +50,12 @@ func Load(path string) (*Config, error) {
 	if err != nil {
 		return nil, err
 	}
+	return Parse(path, data)
+}
+
+// Parse reads the content of a configuration file. Errors name path, and the files that the content
+// refers to are relative to it.
+func Parse(path string, data []byte) (*Config, error) {
 	c := Default()
 	if err := c.decode(data); err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
