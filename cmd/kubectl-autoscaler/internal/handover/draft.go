@@ -2,135 +2,144 @@ package handover
 
 import (
 	"context"
+	"errors"
 	"fmt"
-	"math"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
+	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/validate"
 	"example.com/platform/autoscale-operator/scaling/spec"
 )
 
-// Draft has the objects that replace another replica manager, and notes on what was not translated.
-type Draft struct {
-	// From is the source object in kubectl's syntax, such as "hpa web".
-	From       string
-	AutoScaler *v1alpha1.AutoScaler
-	Profiles   []*v1alpha1.MetricProfile
-	// Notes are the points that the user must review.
-	Notes []string
-	// Before lists commands to run first.
-	Before []string
-	// endpoint is the Prometheus endpoint of the profiles.
-	endpoint string
+// draft holds the objects that replace one autoscaler, and the notes on them.
+type draft struct {
+	settings
+	source     source
+	autoScaler *v1alpha1.AutoScaler
+	profiles   []*v1alpha1.MetricProfile
+	notes      []note
+	// servers identifies the Prometheus servers that the source queries, in order of appearance.
+	servers []string
 }
 
-// newDraft returns a dry run with claimPolicy Wait, so it can be applied while the other manager exists.
-func newDraft(from, namespace, name, target string, low, high int32, endpoint string) *Draft {
-	d := &Draft{From: from, endpoint: endpoint, AutoScaler: &v1alpha1.AutoScaler{
-		TypeMeta:   metav1.TypeMeta{APIVersion: v1alpha1.GroupVersion.String(), Kind: "AutoScaler"},
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
+type noteKind int
+
+const (
+	// needsReview means that something was dropped, changed or guessed.
+	needsReview noteKind = iota
+	// prerequisite means that something must be set up before the draft works.
+	prerequisite
+	// remark means that a setting needs no counterpart, or that a default differs.
+	remark
+)
+
+type note struct {
+	kind noteKind
+	text string
+}
+
+func (d *draft) note(kind noteKind, format string, args ...any) {
+	if n := (note{kind, cli.Escape(fmt.Sprintf(format, args...))}); !slices.Contains(d.notes, n) {
+		d.notes = append(d.notes, n)
+	}
+}
+
+func (d *draft) has(kind noteKind) bool {
+	return slices.ContainsFunc(d.notes, func(n note) bool { return n.kind == kind })
+}
+
+// newDraft returns a dry run with claimPolicy Wait, so that it can be applied while the source exists.
+func newDraft(s source, with settings) *draft {
+	return &draft{settings: with, source: s, autoScaler: &v1alpha1.AutoScaler{
+		TypeMeta: metav1.TypeMeta{APIVersion: v1alpha1.GroupVersion.String(), Kind: "AutoScaler"},
+		Spec:     v1alpha1.AutoScalerSpec{PollIntervalSeconds: v1alpha1.DefaultPollIntervalSeconds, DryRun: true, ClaimPolicy: v1alpha1.ClaimWait},
 	}}
-	d.AutoScaler.Spec = v1alpha1.AutoScalerSpec{
-		TargetRef: v1alpha1.TargetReference{Name: target}, MinReplicas: low, MaxReplicas: high,
-		PollIntervalSeconds: v1alpha1.DefaultPollIntervalSeconds, DryRun: true, ClaimPolicy: v1alpha1.ClaimWait,
-	}
-	if low < 1 {
-		d.AutoScaler.Spec.MinReplicas = 1
-		d.note("minReplicas is 1 and was %d: there is no scaling to zero. A Deployment that is at 0 when it is handed over stays there; scale it to 1 first.", low)
-	}
-	return d
 }
 
-func (d *Draft) note(format string, args ...any) {
-	d.Notes = append(d.Notes, cli.Escape(fmt.Sprintf(format, args...)))
+func (d *draft) setTarget(ref autoscalingv2.CrossVersionObjectReference) error {
+	if ref.Name == "" {
+		return errors.New("spec.scaleTargetRef.name is missing; if this is a Kustomize patch, pipe the output of kubectl kustomize to -f -")
+	}
+	if len(binding.IndexHPA(&autoscalingv2.HorizontalPodAutoscaler{Spec: autoscalingv2.HorizontalPodAutoscalerSpec{ScaleTargetRef: ref}})) == 0 {
+		return fmt.Errorf("it scales %s %q (apiVersion %q), and an AutoScaler scales Deployments only: keep the current autoscaler for it", ref.Kind, ref.Name, ref.APIVersion)
+	}
+	d.autoScaler.Spec.TargetRef.Name = ref.Name
+	return nil
 }
 
-// maxName is the length limit of a DNS label.
-const maxName = 63
+// setBounds takes the names of the source's fields for its notes.
+func (d *draft) setBounds(minField string, low int32, maxField string, high int32) error {
+	if high < max(low, 1) || low < 0 {
+		return fmt.Errorf("spec.%s is %d and spec.%s is %d: set the maximum to at least 1, and the minimum between 0 and the maximum", minField, low, maxField, high)
+	}
+	s := &d.autoScaler.Spec
+	s.MinReplicas, s.MaxReplicas = max(low, 1), min(high, v1alpha1.MaxReplicasCeiling)
+	if low == 0 {
+		d.note(needsReview, "%s is 0, but an AutoScaler does not scale to zero, so minReplicas is 1. A Deployment that is at 0 when it is handed over stays there: scale it to 1 first.", minField)
+	}
+	if high > s.MaxReplicas {
+		d.note(needsReview, "%s is lowered from %d to %d, the most that an AutoScaler allows.", maxField, high, s.MaxReplicas)
+	}
+	if limit := v1alpha1.DefaultLimits.MaxReplicas; s.MaxReplicas > limit {
+		d.note(prerequisite, "maxReplicas is above the platform's default limit of %d. Set the chart value config.limits.maxReplicas to at least %d.", limit, s.MaxReplicas)
+	}
+	return nil
+}
 
-func (d *Draft) addMetricWithProfile(name, query string, semantics v1alpha1.MetricSemantics, target float64) {
-	m := d.addMetric(name, "", target)
-	m.MetricProfileRef = dnsLabel(d.AutoScaler.Namespace + "-" + d.AutoScaler.Name + "-" + m.Name)
-	d.Profiles = append(d.Profiles, &v1alpha1.MetricProfile{
-		TypeMeta:   metav1.TypeMeta{APIVersion: v1alpha1.GroupVersion.String(), Kind: "MetricProfile"},
-		ObjectMeta: metav1.ObjectMeta{Name: m.MetricProfileRef},
-		Spec: v1alpha1.MetricProfileSpec{
-			Endpoint: d.endpoint, Query: query, Semantics: semantics, AllowedNamespaces: []v1alpha1.NamespaceName{v1alpha1.NamespaceName(d.AutoScaler.Namespace)},
-		},
+// addMetric gives the metric a legal and unique name, which it returns.
+func (d *draft) addMetric(m v1alpha1.MetricSpec) string {
+	s := &d.autoScaler.Spec
+	m.Type = m.SourceType()
+	m.Name = unique(dnsLabel(m.Name), func(name string) bool {
+		return slices.ContainsFunc(s.Metrics, func(other v1alpha1.MetricSpec) bool { return other.Name == name })
 	})
+	s.Metrics = append(s.Metrics, m)
+	if key := (v1alpha1.MetricsAPIs{}).MissingFor(m.Type); key != "" {
+		d.note(prerequisite, "Metrics of type %s need the chart value config.%s: true, and the metrics adapter that the HPA uses. To query Prometheus instead, pass --metrics=profiles.", m.Type, key)
+	}
+	return m.Name
 }
 
-func (d *Draft) addMetric(name, profile string, target float64) *v1alpha1.MetricSpec {
-	a := d.AutoScaler
-	name = unique(dnsLabel(name), func(s string) bool {
-		return slices.ContainsFunc(a.Spec.Metrics, func(m v1alpha1.MetricSpec) bool { return m.Name == s })
-	})
-	if !(target > 0) || math.IsInf(target, 0) { // NaN, too
-		d.note("The target of metric %q is %v, and must be above 0: targetPerReplica is 1 and must be set.", name, target)
-		target = 1
+// validate returns the errors that admission would find, assuming that the prerequisites are met.
+func (d *draft) validate(ctx context.Context) error {
+	a := d.autoScaler.DeepCopy()
+	if a.Namespace == "" {
+		a.Namespace = metav1.NamespaceDefault // any namespace will do
 	}
-	a.Spec.Metrics = append(a.Spec.Metrics, v1alpha1.MetricSpec{
-		Name: name, Type: v1alpha1.MetricTypePrometheus, MetricProfileRef: profile, TargetPerReplica: decimal(target),
-	})
-	return &a.Spec.Metrics[len(a.Spec.Metrics)-1]
+	limits := v1alpha1.Limits{MaxReplicas: v1alpha1.MaxReplicasCeiling}
+	problems := describe("the AutoScaler", append(validate.Schema(ctx, a), spec.ValidateAutoScaler(a, limits)...))
+	for _, p := range d.profiles {
+		metric := slices.IndexFunc(a.Spec.Metrics, func(m v1alpha1.MetricSpec) bool { return m.MetricProfileRef == p.Name })
+		errs := append(validate.Schema(ctx, p), spec.ValidateMetricProfile(p)...)
+		problems = append(problems, describe("the MetricProfile of metric "+a.Spec.Metrics[metric].Name, errs)...)
+	}
+	if len(problems) > 0 {
+		return errors.New(strings.Join(problems, "; "))
+	}
+	return nil
 }
 
-// check adds a note for each error that admission would return.
-func (d *Draft) check(ctx context.Context) {
-	for _, err := range append(validate.Schema(ctx, d.AutoScaler), spec.ValidateAutoScaler(d.AutoScaler, v1alpha1.DefaultLimits)...) {
-		d.note("The AutoScaler would be refused as it is: %s", err)
-	}
-	for _, p := range d.Profiles {
-		for _, err := range append(validate.Schema(ctx, p), spec.ValidateMetricProfile(p)...) {
-			d.note("MetricProfile %s would be refused as it is: %s", p.Name, err)
+func describe(object string, errs field.ErrorList) []string {
+	var problems []string
+	for _, err := range errs {
+		// The API server adds an internal error to say that other errors kept it from checking further.
+		if err.Type == field.ErrorTypeInternal && len(errs) > 1 {
+			continue
 		}
+		problems = append(problems, object+" would be rejected: "+strings.TrimPrefix(err.Error(), "<nil>: "))
 	}
+	return problems
 }
 
-var notInLabels = regexp.MustCompile(`[^a-z0-9-]+`)
-
-// dnsLabel sanitizes and truncates s. The result may not be unique.
-func dnsLabel(s string) string {
-	s = strings.Trim(notInLabels.ReplaceAllString(strings.ToLower(s), "-"), "-")
-	if len(s) > maxName {
-		s = strings.Trim(s[:maxName], "-")
-	}
-	if s == "" {
-		return "metric"
-	}
-	return s
-}
-
-// unique adds a number to a name that is taken.
-func unique(name string, taken func(string) bool) string {
-	for n, tried := 2, name; ; n++ {
-		if !taken(tried) {
-			return tried
-		}
-		suffix := "-" + strconv.Itoa(n)
-		tried = strings.Trim(name[:min(len(name), maxName-len(suffix))], "-") + suffix
-	}
-}
-
-// decimal formats v with at most six decimals, as the API requires.
-func decimal(v float64) string {
-	return strconv.FormatFloat(math.Round(v*1e6)/1e6, 'f', -1, 64)
-}
-
-// selector builds a PromQL selector. It uses __name__ if the metric's name is not an identifier.
-func selector(metric string, matchers []string) string {
-	if !metricName.MatchString(metric) {
-		matchers = append([]string{"__name__=" + strconv.Quote(metric)}, matchers...)
-		metric = ""
-	}
-	return metric + "{" + strings.Join(matchers, ", ") + "}"
-}
-
-var metricName = regexp.MustCompile(`^[a-zA-Z_:][a-zA-Z0-9_:]*$`)
+// The schema's limits on lists. They are checked early, because making names unique takes quadratic time.
+const (
+	maxMetrics   = 10
+	maxSchedules = 20
+)

@@ -1,137 +1,131 @@
 package handover
 
 import (
+	"errors"
 	"fmt"
-	"maps"
-	"slices"
-	"strconv"
 
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/binding"
 )
 
-// The defaults of an HPA (k8s.io/api/autoscaling/v2).
-const (
-	hpaMinReplicas = 1
-	hpaCPU         = 80
-)
+// defaultCPUUtilization is the target of an HPA without metrics.
+const defaultCPUUtilization = 80
 
-// FromHPA translates an HPA that scales a Deployment.
-func FromHPA(hpa *autoscalingv2.HorizontalPodAutoscaler, endpoint string) (*Draft, error) {
-	live := hpa.DeepCopy()
-	live.DeletionTimestamp = nil
-	targets := binding.IndexHPA(live)
-	if len(targets) == 0 {
-		ref := hpa.Spec.ScaleTargetRef
-		return nil, fmt.Errorf("HorizontalPodAutoscaler %s/%s scales %s %q, and an AutoScaler scales Deployments only", hpa.Namespace, hpa.Name, ref.Kind, ref.Name)
+func (d *draft) fromHPAv2() error {
+	hpa, err := decodeSource[autoscalingv2.HorizontalPodAutoscaler](d)
+	if err != nil {
+		return err
 	}
-	low := int32(hpaMinReplicas)
-	if hpa.Spec.MinReplicas != nil {
-		low = *hpa.Spec.MinReplicas
+	d.setMetadata(&hpa.ObjectMeta)
+	return d.fromHPASpec(&hpa.Spec)
+}
+
+func (d *draft) fromHPASpec(hpa *autoscalingv2.HorizontalPodAutoscalerSpec) error {
+	if err := d.setTarget(hpa.ScaleTargetRef); err != nil {
+		return err
 	}
-	d := newDraft("hpa "+hpa.Name, hpa.Namespace, hpa.Name, targets[0], low, hpa.Spec.MaxReplicas, endpoint)
-	if by := metav1.GetControllerOf(hpa); by != nil {
-		d.note("The HPA is controlled by %s %q, which would recreate it: hand that over, or delete it instead of the HPA.", by.Kind, by.Name)
+	if err := d.setBounds("minReplicas", ptr.Deref(hpa.MinReplicas, 1), "maxReplicas", hpa.MaxReplicas); err != nil {
+		return err
 	}
-	metrics := hpa.Spec.Metrics
+	metrics := hpa.Metrics
 	if len(metrics) == 0 {
-		metrics = []autoscalingv2.MetricSpec{{Type: autoscalingv2.ResourceMetricSourceType, Resource: &autoscalingv2.ResourceMetricSource{
-			Name: corev1.ResourceCPU, Target: autoscalingv2.MetricTarget{Type: autoscalingv2.UtilizationMetricType, AverageUtilization: new(int32(hpaCPU))},
-		}}}
+		metrics = []autoscalingv2.MetricSpec{cpuUtilization(defaultCPUUtilization)}
+		d.note(remark, "The HPA has no metrics, so the draft has Kubernetes' default: a CPU utilization of %d%%.", defaultCPUUtilization)
+	}
+	if len(metrics) > maxMetrics {
+		return fmt.Errorf("it has %d metrics, and an AutoScaler can have %d: remove some", len(metrics), maxMetrics)
 	}
 	for i := range metrics {
-		d.hpaMetric(&metrics[i])
+		if err := d.addHPAMetric("", &metrics[i]); err != nil {
+			return fmt.Errorf("spec.metrics[%d]: %w", i, err)
+		}
 	}
-	d.behavior(hpa.Spec.Behavior)
-	return d, nil
+	d.setBehavior(hpa.Behavior)
+	return nil
 }
 
-func (d *Draft) hpaMetric(m *autoscalingv2.MetricSpec) {
+func cpuUtilization(percent int32) autoscalingv2.MetricSpec {
+	target := autoscalingv2.MetricTarget{Type: autoscalingv2.UtilizationMetricType, AverageUtilization: &percent}
+	return autoscalingv2.MetricSpec{Resource: &autoscalingv2.ResourceMetricSource{Name: corev1.ResourceCPU, Target: target}}
+}
+
+// addHPAMetric carries a metric over. If name is empty, the metric is named after what it measures.
+func (d *draft) addHPAMetric(name string, from *autoscalingv2.MetricSpec) error {
+	m, target, err := copySource(from)
+	if err != nil {
+		return err
+	}
+	if from.Type != "" && string(from.Type) != string(m.SourceType()) {
+		return fmt.Errorf("type is %s, but the source is of type %s: correct one of them", from.Type, m.SourceType())
+	}
+	if name != "" {
+		m.Name = name
+	}
+	if *m.SourceTarget(), err = d.effectiveTarget(&m, target); err != nil {
+		return err
+	}
+	if d.useProfiles {
+		return d.addAsProfile(&m)
+	}
+	d.addMetric(m)
+	return nil
+}
+
+// copySource copies everything but the target, which it returns.
+func copySource(from *autoscalingv2.MetricSpec) (m v1alpha1.MetricSpec, target autoscalingv2.MetricTarget, err error) {
+	sources := 0
+	if s := from.Resource; s != nil {
+		sources, m.Name, target = sources+1, string(s.Name), s.Target
+		m.Resource = &v1alpha1.ResourceMetricSource{Name: v1alpha1.ResourceName(s.Name)}
+	}
+	if s := from.ContainerResource; s != nil {
+		sources, m.Name, target = sources+1, s.Container+"-"+string(s.Name), s.Target
+		m.ContainerResource = &v1alpha1.ContainerResourceMetricSource{Name: v1alpha1.ResourceName(s.Name), Container: s.Container}
+	}
+	if s := from.Pods; s != nil {
+		sources, m.Name, target = sources+1, s.Metric.Name, s.Target
+		m.Pods = &v1alpha1.PodsMetricSource{Metric: v1alpha1.MetricIdentifier(s.Metric)}
+	}
+	if s := from.Object; s != nil {
+		sources, m.Name, target = sources+1, s.Metric.Name, s.Target
+		object := v1alpha1.ObjectReference{APIVersion: s.DescribedObject.APIVersion, Kind: s.DescribedObject.Kind, Name: s.DescribedObject.Name}
+		m.Object = &v1alpha1.ObjectMetricSource{Metric: v1alpha1.MetricIdentifier(s.Metric), DescribedObject: object}
+	}
+	if s := from.External; s != nil {
+		sources, m.Name, target = sources+1, s.Metric.Name, s.Target
+		m.External = &v1alpha1.ExternalMetricSource{Metric: v1alpha1.MetricIdentifier(s.Metric)}
+	}
+	if sources != 1 {
+		err = errors.New("set exactly one of resource, containerResource, pods, object and external")
+	}
+	return m, target, err
+}
+
+// effectiveTarget returns the target that the HPA controller uses. Except for an Object metric, it goes by the
+// field that is set and ignores the type, whereas an AutoScaler goes by the type.
+func (d *draft) effectiveTarget(m *v1alpha1.MetricSpec, from autoscalingv2.MetricTarget) (target v1alpha1.MetricTarget, err error) {
+	isResource := m.Resource != nil || m.ContainerResource != nil
+	wantsValue := m.Object != nil && from.Type == autoscalingv2.ValueMetricType && from.Value != nil
 	switch {
-	case m.Resource != nil:
-		d.resource(m.Resource.Name, "", m.Resource.Target)
-	case m.ContainerResource != nil:
-		d.resource(m.ContainerResource.Name, m.ContainerResource.Container, m.ContainerResource.Target)
-	case m.Pods != nil:
-		d.adapterMetric(m.Pods.Metric, m.Pods.Target, podsOfTarget, v1alpha1.SemanticsTotal)
-	case m.Object != nil:
-		d.note("Metric %q describes %s %q: select that object in the query of its profile.", m.Object.Metric.Name, m.Object.DescribedObject.Kind, m.Object.DescribedObject.Name)
-		d.aggregateMetric(m.Object.Metric, m.Object.Target)
-	case m.External != nil:
-		d.aggregateMetric(m.External.Metric, m.External.Target)
+	case from.AverageValue != nil && !wantsValue:
+		target.Type = v1alpha1.TargetAverageValue
+		target.AverageValue, err = formatQuantity(from.AverageValue)
+		from.AverageValue = nil
+	case isResource && ptr.Deref(from.AverageUtilization, 0) > 0:
+		target.Type, target.AverageUtilization = v1alpha1.TargetUtilization, *from.AverageUtilization
+		from.AverageUtilization = nil
+	case !isResource && m.Pods == nil && from.Value != nil:
+		target.Type = v1alpha1.TargetValue
+		target.Value, err = formatQuantity(from.Value)
+		from.Value = nil
 	default:
-		d.note("A metric of type %q is not translated.", m.Type)
+		return target, errors.New("it has no usable target: set target.averageValue, target.averageUtilization for a resource, or target.value for an object or external metric")
 	}
-}
-
-// resourceProfiles are the chart's MetricProfiles of a resource: one in percent of the request, and one
-// in cores or bytes.
-var resourceProfiles = map[corev1.ResourceName]struct{ share, amount string }{
-	corev1.ResourceCPU:    {"cpu", "cpu-cores"},
-	corev1.ResourceMemory: {"memory", "memory-bytes"},
-}
-
-func (d *Draft) resource(name corev1.ResourceName, container string, target autoscalingv2.MetricTarget) {
-	profiles, known := resourceProfiles[name]
-	var profile string
-	var value float64
-	switch {
-	case known && target.AverageUtilization != nil:
-		profile, value = profiles.share, float64(*target.AverageUtilization)
-	case known && target.AverageValue != nil:
-		profile, value = profiles.amount, target.AverageValue.AsApproximateFloat64()
-	default:
-		d.note("The resource metric %q is not translated: write a MetricProfile whose query returns the total usage of all replicas.", name)
-		return
+	if from != (autoscalingv2.MetricTarget{Type: autoscalingv2.MetricTargetType(target.Type)}) {
+		d.note(remark, "The target of metric %q has the type %q, or fields, that the HPA does not use. The draft has what it does use: a target of type %s.", m.Name, from.Type, target.Type)
 	}
-	d.addMetric(string(name), profile, value)
-	d.note("MetricProfile %q comes with the operator's chart where metricProfiles.enabled is true.", profile)
-	if container != "" {
-		d.note("The HPA takes the %s of container %q alone, and MetricProfile %q that of all containers: compare the two in the dry run.", name, container, profile)
-	}
-}
-
-func (d *Draft) aggregateMetric(m autoscalingv2.MetricIdentifier, target autoscalingv2.MetricTarget) {
-	if target.Type == autoscalingv2.AverageValueMetricType {
-		d.adapterMetric(m, target, "", v1alpha1.SemanticsTotal)
-		return
-	}
-	d.note("Metric %q has a target of type %s, which the HPA multiplies the count by: that is right for a mean. If it is a total, make its profile's semantics Total and targetPerReplica what one replica carries.", m.Name, target.Type)
-	d.adapterMetric(m, target, "", v1alpha1.SemanticsPerReplicaAverage)
-}
-
-// podsOfTarget selects the series of the Deployment's pods, as the chart's MetricProfiles do.
-const podsOfTarget = ` and on (pod) (
-  label_replace(kube_pod_owner{namespace=$namespace, owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
-  and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind="Deployment", owner_name=$target}
-)`
-
-// adapterMetric guesses the query from the metric's name. The real one is in the adapter's rules.
-func (d *Draft) adapterMetric(m autoscalingv2.MetricIdentifier, target autoscalingv2.MetricTarget, of string, semantics v1alpha1.MetricSemantics) {
-	var value *resource.Quantity
-	for _, v := range []*resource.Quantity{target.AverageValue, target.Value} {
-		if v != nil {
-			value = v
-		}
-	}
-	if value == nil {
-		d.note("Metric %q has no target that could be translated.", m.Name)
-		return
-	}
-	matchers := []string{"namespace=$namespace"}
-	if m.Selector != nil {
-		for _, key := range slices.Sorted(maps.Keys(m.Selector.MatchLabels)) {
-			matchers = append(matchers, key+"="+strconv.Quote(m.Selector.MatchLabels[key]))
-		}
-		if len(m.Selector.MatchExpressions) > 0 {
-			d.note("The matchExpressions of metric %q are not translated.", m.Name)
-		}
-	}
-	d.note("Metric %q comes from a metrics adapter, so its profile's query is a guess. Replace it with the query from the adapter's rules.", m.Name)
-	d.addMetricWithProfile(m.Name, "sum("+selector(m.Name, matchers)+of+")", semantics, value.AsApproximateFloat64())
+	return target, err
 }

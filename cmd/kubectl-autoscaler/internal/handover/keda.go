@@ -2,185 +2,177 @@ package handover
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
-	"math"
-	"net/url"
-	"regexp"
+	"slices"
 	"strconv"
-	"strings"
 
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
-	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/utils/ptr"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 )
 
-// scaledObject is the subset of KEDA's ScaledObject (keda.sh/v1alpha1) that is translated.
+// scaledObject has the fields of keda.sh/v1alpha1 as of KEDA 2.21.
 type scaledObject struct {
+	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata"`
-	Spec              struct {
-		ScaleTargetRef struct {
-			APIVersion string `json:"apiVersion"`
-			Kind       string `json:"kind"`
-			Name       string `json:"name"`
-		} `json:"scaleTargetRef"`
-		PollingInterval  *int32    `json:"pollingInterval"`
-		CooldownPeriod   *int32    `json:"cooldownPeriod"`
-		IdleReplicaCount *int32    `json:"idleReplicaCount"`
-		MinReplicaCount  *int32    `json:"minReplicaCount"`
-		MaxReplicaCount  *int32    `json:"maxReplicaCount"`
-		Triggers         []trigger `json:"triggers"`
-		Fallback         *struct {
-			FailureThreshold int32 `json:"failureThreshold"`
-			Replicas         int32 `json:"replicas"`
-		} `json:"fallback"`
-		Advanced *struct {
-			Restore bool `json:"restoreToOriginalReplicaCount"`
-			HPA     *struct {
-				Behavior *autoscalingv2.HorizontalPodAutoscalerBehavior `json:"behavior"`
-			} `json:"horizontalPodAutoscalerConfig"`
-			ScalingModifiers map[string]any `json:"scalingModifiers"`
-		} `json:"advanced"`
-	} `json:"spec"`
+	Spec              scaledObjectSpec `json:"spec"`
 }
 
-type trigger struct {
-	Type       string            `json:"type"`
-	Name       string            `json:"name"`
-	MetricType string            `json:"metricType"`
-	Metadata   map[string]string `json:"metadata"`
+type scaledObjectSpec struct {
+	ScaleTargetRef struct {
+		APIVersion             string `json:"apiVersion"`
+		Kind                   string `json:"kind"`
+		Name                   string `json:"name"`
+		EnvSourceContainerName string `json:"envSourceContainerName"`
+	} `json:"scaleTargetRef"`
+	PollingInterval       *int32        `json:"pollingInterval"`
+	InitialCooldownPeriod *int32        `json:"initialCooldownPeriod"`
+	CooldownPeriod        *int32        `json:"cooldownPeriod"`
+	IdleReplicaCount      *int32        `json:"idleReplicaCount"`
+	MinReplicaCount       int32         `json:"minReplicaCount"`
+	MaxReplicaCount       *int32        `json:"maxReplicaCount"`
+	Triggers              []*trigger    `json:"triggers"`
+	Fallback              *kedaFallback `json:"fallback"`
+	Advanced              struct {
+		Restore bool `json:"restoreToOriginalReplicaCount"`
+		HPA     struct {
+			Name     string                                         `json:"name"`
+			Behavior *autoscalingv2.HorizontalPodAutoscalerBehavior `json:"behavior"`
+		} `json:"horizontalPodAutoscalerConfig"`
+		ScalingModifiers scalingModifiers `json:"scalingModifiers"`
+	} `json:"advanced"`
+}
+
+type kedaFallback struct {
+	FailureThreshold int32  `json:"failureThreshold"`
+	Replicas         int32  `json:"replicas"`
+	Behavior         string `json:"behavior"`
 }
 
 // KEDA's defaults.
 const (
-	kedaMaxReplicas = 100
-	kedaPolling     = 30
+	kedaMaxReplicas    = 100
+	kedaPollingSeconds = 30
 )
 
-// FromScaledObject translates a ScaledObject that scales a Deployment.
-func FromScaledObject(u *unstructured.Unstructured, endpoint string) (*Draft, error) {
-	var s scaledObject
-	if err := decode(u, &s); err != nil {
-		return nil, err
+const (
+	pausedAnnotation         = "autoscaling.keda.sh/paused"
+	pausedReplicasAnnotation = "autoscaling.keda.sh/paused-replicas"
+	pausedScaleInAnnotation  = "autoscaling.keda.sh/paused-scale-in"
+	pausedScaleOutAnnotation = "autoscaling.keda.sh/paused-scale-out"
+)
+
+func (d *draft) fromScaledObject() error {
+	object, err := decodeSource[scaledObject](d)
+	if err != nil {
+		return err
 	}
-	if ref := s.Spec.ScaleTargetRef; ref.Kind != "" && ref.Kind != "Deployment" {
-		return nil, fmt.Errorf("ScaledObject %s/%s scales %s %q, and an AutoScaler scales Deployments only", s.Namespace, s.Name, ref.Kind, ref.Name)
+	s := &object.Spec
+	d.setMetadata(&object.ObjectMeta, pausedAnnotation, pausedReplicasAnnotation, pausedScaleInAnnotation, pausedScaleOutAnnotation)
+	ref := s.ScaleTargetRef
+	target := autoscalingv2.CrossVersionObjectReference{APIVersion: cmp.Or(ref.APIVersion, "apps/v1"), Kind: cmp.Or(ref.Kind, "Deployment"), Name: ref.Name}
+	if err := d.setTarget(target); err != nil {
+		return err
 	}
-	d := newDraft("scaledobject "+s.Name, s.Namespace, s.Name, s.Spec.ScaleTargetRef.Name, ptr.Deref(s.Spec.MinReplicaCount, 0), ptr.Deref(s.Spec.MaxReplicaCount, kedaMaxReplicas), endpoint)
-	d.triggers(&s)
-	var behavior *autoscalingv2.HorizontalPodAutoscalerBehavior
-	if adv := s.Spec.Advanced; adv != nil {
-		if adv.HPA != nil {
-			behavior = adv.HPA.Behavior
-		}
-		if len(adv.ScalingModifiers) > 0 {
-			d.note("scalingModifiers are not translated: replace the metrics that they combine with one equivalent query.")
-		}
-		if adv.Restore {
-			d.note("restoreToOriginalReplicaCount would set the count back when the ScaledObject is deleted: it is switched off first.")
-			d.Before = append(d.Before, fmt.Sprintf(`kubectl -n %s patch scaledobject %s --type=merge -p '{"spec":{"advanced":{"restoreToOriginalReplicaCount":false}}}'`, s.Namespace, s.Name))
-		}
+	if err := d.setBounds("minReplicaCount", s.MinReplicaCount, "maxReplicaCount", ptr.Deref(s.MaxReplicaCount, kedaMaxReplicas)); err != nil {
+		return err
 	}
-	d.behavior(behavior)
-	d.kedaFallback(&s)
-	if s.Spec.IdleReplicaCount != nil || s.Spec.CooldownPeriod != nil {
-		d.note("idleReplicaCount and cooldownPeriod only apply to scaling to zero and have no counterpart.")
+	if len(s.Triggers) == 0 || slices.Contains(s.Triggers, nil) {
+		return errors.New("spec.triggers is empty, or has an empty entry")
 	}
-	if _, paused := s.Annotations["autoscaling.keda.sh/paused"]; paused {
-		d.note("The ScaledObject is paused; the draft is not.")
+	if len(s.Triggers) > maxMetrics+maxSchedules {
+		return fmt.Errorf("it has %d triggers, and an AutoScaler can have %d metrics and %d schedules: remove some", len(s.Triggers), maxMetrics, maxSchedules)
 	}
-	return d, nil
+	if err := d.addTriggers(s.Triggers, s.Advanced.ScalingModifiers); err != nil {
+		return err
+	}
+	d.setBehavior(s.Advanced.HPA.Behavior)
+	d.setPauses(object.Annotations)
+	d.setFallback(s)
+	d.noteKEDASettings(s)
+	return nil
 }
 
-func (d *Draft) triggers(s *scaledObject) {
-	for i := range s.Spec.Triggers {
-		t := &s.Spec.Triggers[i]
-		name := t.Name
-		if name == "" {
-			name = t.Type + "-" + strconv.Itoa(i)
-		}
-		if t.Type == "cron" {
-			d.cron(name, t.Metadata)
-			continue
-		}
-		if t.Type == "cpu" || t.Type == "memory" {
-			d.kedaResource(t)
-			continue
-		}
-		if t.Type != "prometheus" {
-			d.note("Trigger %s of type %s is not translated: export its source as a Prometheus metric.", name, t.Type)
-			continue
-		}
-		threshold, err := strconv.ParseFloat(t.Metadata["threshold"], 64)
-		if err != nil {
-			threshold = math.NaN() // addMetric adds a note
-		}
-		semantics := v1alpha1.SemanticsTotal
-		if t.MetricType == "Value" {
-			semantics = v1alpha1.SemanticsPerReplicaAverage
-		}
-		query := placeholders(t.Metadata["query"], s.Namespace, d.AutoScaler.Spec.TargetRef.Name)
-		if !strings.Contains(query, "$namespace") {
-			d.note("The query of trigger %s selects no namespace: with namespace=$namespace in each selector the profile can serve others, and requireNamespaceMatcher can be set.", name)
-		}
-		d.addMetricWithProfile(name, query, semantics, threshold)
-		profile := d.Profiles[len(d.Profiles)-1]
-		if t.Metadata["ignoreNullValues"] != "false" {
-			d.note("KEDA treats an empty result of trigger %s as 0, while an AutoScaler does not scale down on it. Set onEmpty: Zero in MetricProfile %s for KEDA's behavior.", name, profile.Name)
-		}
-		d.note("Trigger %s queries %s: that must be the endpoint %q of the operator's configuration, with its credentials.", name, redactAddress(t.Metadata["serverAddress"]), d.endpoint)
-		if activation := t.Metadata["activationThreshold"]; activation != "" && activation != "0" {
-			d.note("activationThreshold of trigger %s only applies to scaling to zero and has no counterpart.", name)
-		}
-	}
-	if len(d.AutoScaler.Spec.Metrics) == 0 {
-		d.note("There is no trigger that could be translated: the draft has no metric yet.")
-	}
-}
-
-// redactAddress strips credentials and query parameters.
-func redactAddress(given string) string {
-	u, err := url.Parse(given)
-	if err != nil || u.Host == "" {
-		return "an unknown address"
-	}
-	return (&url.URL{Scheme: u.Scheme, Host: u.Host, Path: u.Path}).String()
-}
-
-// kedaResource translates a trigger that KEDA passes to its HPA as a resource metric.
-func (d *Draft) kedaResource(t *trigger) {
-	var target autoscalingv2.MetricTarget
-	if cmp.Or(t.MetricType, t.Metadata["type"]) == string(autoscalingv2.AverageValueMetricType) {
-		if value, err := resource.ParseQuantity(t.Metadata["value"]); err == nil {
-			target.AverageValue = &value
-		}
-	} else if percent, err := strconv.ParseInt(t.Metadata["value"], 10, 32); err == nil {
-		target.AverageUtilization = new(int32(percent))
-	}
-	d.resource(corev1.ResourceName(t.Type), t.Metadata["containerName"], target)
-}
-
-// placeholders replaces matcher values that equal the namespace or target with $namespace and $target.
-func placeholders(query, namespace, target string) string {
-	for _, p := range []struct{ pattern, value, with string }{
-		{`(namespace\s*=\s*)`, namespace, "$namespace"}, {`([a-zA-Z_][a-zA-Z0-9_]*\s*=\s*)`, target, "$target"},
+// noteKEDASettings names the settings that an AutoScaler has no counterpart for.
+func (d *draft) noteKEDASettings(s *scaledObjectSpec) {
+	for _, setting := range []struct {
+		isSet bool
+		kind  noteKind
+		text  string
+	}{
+		{s.Advanced.Restore, prerequisite, "restoreToOriginalReplicaCount would reset the replica count when the ScaledObject is deleted. Set it to false in the ScaledObject's manifest, and apply that before you take over."},
+		{s.IdleReplicaCount != nil, needsReview, "idleReplicaCount is not translated, because an AutoScaler does not scale to zero. An idle Deployment keeps minReplicas. One that is at 0 when it is handed over stays there: scale it to 1 first."},
+		{s.CooldownPeriod != nil, remark, "cooldownPeriod applies only to scaling to zero. The scale-down window delays every other scale-down, as it does under KEDA."},
+		{s.InitialCooldownPeriod != nil, remark, "initialCooldownPeriod applies only to scaling to zero."},
+		{s.PollingInterval != nil, remark, "pollingInterval is not needed: KEDA's HPA reads its metrics every 15 s regardless, and so does the AutoScaler."},
+		{s.Advanced.HPA.Name != "", remark, "horizontalPodAutoscalerConfig.name is not needed, because an AutoScaler creates no HPA."},
+		{s.ScaleTargetRef.EnvSourceContainerName != "", remark, "envSourceContainerName is not needed, because an AutoScaler reads no environment variables."},
 	} {
-		matcher := regexp.MustCompile(p.pattern + `["'` + "`]" + regexp.QuoteMeta(p.value) + `["'` + "`]")
-		query = matcher.ReplaceAllString(query, "${1}"+strings.ReplaceAll(p.with, "$", "$$"))
+		if setting.isSet {
+			d.note(setting.kind, "%s", setting.text)
+		}
 	}
-	return query
 }
 
-func (d *Draft) kedaFallback(s *scaledObject) {
-	f := s.Spec.Fallback
-	if f == nil || f.Replicas < 1 {
+func (d *draft) setPauses(annotations map[string]string) {
+	// KEDA treats anything but a false value as true.
+	isOn := func(key string) bool {
+		text, found := annotations[key]
+		value, err := strconv.ParseBool(text)
+		return found && (value || err != nil)
+	}
+	s := &d.autoScaler.Spec
+	if replicas, pinned := annotations[pausedReplicasAnnotation]; pinned {
+		s.Paused, s.PauseReason = true, "the ScaledObject had "+pausedReplicasAnnotation
+		d.note(needsReview, "The ScaledObject is paused at %s replicas (paused-replicas), so the draft has paused: true. That leaves the count as it is, but does not enforce it. Remove paused to resume scaling.", replicas)
+	} else if isOn(pausedAnnotation) {
+		s.Paused, s.PauseReason = true, "the ScaledObject had "+pausedAnnotation
+		d.note(remark, "The ScaledObject is paused, so the draft has paused: true. Remove it to resume scaling.")
+	}
+	b := cmp.Or(s.Behavior, &v1alpha1.Behavior{})
+	disable := func(annotation, direction string, rules **v1alpha1.ScalingRules) {
+		if isOn(annotation) {
+			s.Behavior, *rules = b, cmp.Or(*rules, &v1alpha1.ScalingRules{})
+			previous := cmp.Or((*rules).SelectPolicy, v1alpha1.SelectMax)
+			(*rules).SelectPolicy = v1alpha1.SelectDisabled
+			d.note(remark, "%s has become behavior.%s.selectPolicy: Disabled. Set it to %s to end the pause.", annotation, direction, previous)
+		}
+	}
+	disable(pausedScaleInAnnotation, "scaleDown", &b.ScaleDown)
+	disable(pausedScaleOutAnnotation, "scaleUp", &b.ScaleUp)
+}
+
+// setFallback never lowers the count, because missing data does not mean that the load is low.
+func (d *draft) setFallback(s *scaledObjectSpec) {
+	f, out := s.Fallback, &d.autoScaler.Spec
+	if f == nil {
 		return
 	}
-	after := int32(min(max(int64(f.FailureThreshold)*int64(ptr.Deref(s.Spec.PollingInterval, kedaPolling)), 15), 86400))
-	d.AutoScaler.Spec.Fallback = &v1alpha1.Fallback{FloorReplicas: min(f.Replicas, d.AutoScaler.Spec.MaxReplicas), AfterSeconds: after}
-	d.note("fallback only raises the count to %d, after %d s without any metric; KEDA's also lowers it.", d.AutoScaler.Spec.Fallback.FloorReplicas, after)
+	if len(d.profiles) == 0 {
+		d.note(remark, "fallback is left out, because the draft has no metric that KEDA would apply it to.")
+		return
+	}
+	switch behavior := cmp.Or(f.Behavior, "static"); behavior {
+	case "currentReplicasIfHigher":
+	case "static":
+		d.note(needsReview, "With fallback.behavior static, KEDA also lowers the count to fallback.replicas when a trigger fails. An AutoScaler only raises it.")
+	case "currentReplicas":
+		d.note(remark, "fallback.behavior currentReplicas needs no setting: an AutoScaler keeps the count while its metrics fail.")
+		return
+	default:
+		d.note(needsReview, "fallback with behavior %s is not translated: an AutoScaler keeps the count while its metrics fail.", behavior)
+		return
+	}
+	if f.Replicas < 1 {
+		d.note(remark, "fallback is left out, because %d replicas would never raise the count.", f.Replicas)
+		return
+	}
+	seconds := int64(f.FailureThreshold) * int64(ptr.Deref(s.PollingInterval, kedaPollingSeconds))
+	out.Fallback = &v1alpha1.Fallback{FloorReplicas: min(f.Replicas, out.MaxReplicas), AfterSeconds: int32(min(max(seconds, 15), 86400))}
+	if len(out.Metrics) > 1 {
+		d.note(needsReview, "KEDA applies its fallback when one trigger fails. An AutoScaler applies it when all metrics fail, and until then only stops scaling down.")
+	}
 }

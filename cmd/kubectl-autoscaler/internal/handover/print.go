@@ -6,96 +6,149 @@ import (
 	"io"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/yaml"
 )
 
-// writeManifest writes the draft as YAML, profiles first.
-func (d *Draft) writeManifest(w io.Writer) error {
-	objects := make([]any, 0, len(d.Profiles)+1)
-	for _, p := range d.Profiles {
-		objects = append(objects, p)
+// writeManifests writes the drafts as YAML, each with its profiles first.
+func writeManifests(w io.Writer, drafts []*draft) error {
+	var documents []string
+	for _, d := range drafts {
+		var objects []runtime.Object
+		for _, p := range d.profiles {
+			objects = append(objects, p)
+		}
+		for _, object := range append(objects, d.autoScaler) {
+			text, err := marshalManifest(object)
+			if err != nil {
+				return err
+			}
+			if len(drafts) > 1 {
+				text = "# From " + d.source.String() + "\n" + text
+			}
+			documents = append(documents, text)
+		}
 	}
-	for i, o := range append(objects, d.AutoScaler) {
-		text, err := marshalManifest(o)
-		if err != nil {
-			return err
-		}
-		if i > 0 {
-			fmt.Fprintln(w, "---")
-		}
-		if _, err := w.Write(text); err != nil {
-			return err
-		}
-	}
-	return nil
+	_, err := io.WriteString(w, strings.Join(documents, "---\n"))
+	return err
 }
 
-// marshalManifest omits status and creationTimestamp.
-func marshalManifest(o any) ([]byte, error) {
-	data, err := json.Marshal(o)
+// marshalManifest omits the status.
+func marshalManifest(object runtime.Object) (string, error) {
+	data, err := json.Marshal(object)
 	if err != nil {
-		return nil, err
+		return "", err
 	}
-	var fields map[string]any
+	var fields map[string]json.RawMessage
 	if err := json.Unmarshal(data, &fields); err != nil {
-		return nil, err
+		return "", err
 	}
 	delete(fields, "status")
-	if meta, ok := fields["metadata"].(map[string]any); ok {
-		delete(meta, "creationTimestamp")
-	}
-	return yaml.Marshal(fields)
+	text, err := yaml.Marshal(fields)
+	return string(text), err
 }
 
-// writeInstructions prints the notes and the steps of the handover.
-func (d *Draft) writeInstructions(w io.Writer) {
-	if len(d.Notes) > 0 {
-		fmt.Fprintln(w, "Review these points:")
-		for _, n := range d.Notes {
-			fmt.Fprintln(w, "  -", n)
-		}
-		fmt.Fprintln(w)
-	}
-	a := d.AutoScaler
-	n := "kubectl -n " + a.Namespace
-	fmt.Fprintln(w, "Next steps. The old autoscaler scales until you take over, and each step can be undone:")
-	step := 0
-	printStep := func(what string, commands ...string) {
-		step++
-		fmt.Fprintf(w, "\n  %d. %s\n", step, what)
-		for _, c := range commands {
-			fmt.Fprintln(w, "       "+c)
-		}
-	}
-	if len(d.Before) > 0 {
-		printStep("Before anything else:", d.Before...)
-	}
-	printStep("Replay recorded load, offline: does the policy do what it should?",
-		"kubectl autoscaler replay -f draft.yaml --load load.json --compare hpa")
-	printStep("Apply the dry run (dryRun: true) and compare it with the old autoscaler for a week.",
-		"kubectl apply -f draft.yaml", n+" get autoscaler "+a.Name+" -o wide")
-	printStep("Claim the Deployment and wait (claimPolicy: Wait).",
-		n+" patch autoscaler "+a.Name+` --type=merge -p '{"spec":{"dryRun":false}}'`)
-	printStep("Take over when both agree. From then on the AutoScaler writes the count.",
-		n+" delete "+d.From, n+" wait autoscaler/"+a.Name+" --for=condition=Bound --timeout=60s")
-	printStep("Test metric loss, leader failover and a recreated Deployment (docs/rollout.md). To roll back: pause, recreate the old autoscaler, delete the AutoScaler.",
-		n+" patch autoscaler "+a.Name+` --type=merge -p '{"spec":{"paused":true,"pausedUntil":null}}'`,
-		n+" wait scalebinding/"+a.Spec.TargetRef.Name+" --for=jsonpath='{.spec.guard}'=Open --timeout=60s")
-	fmt.Fprintln(w, "\nA manifest or chart that sets spec.replicas of the Deployment must stop setting it: docs/gitops.md.")
+var headings = [...]string{
+	needsReview:  "Review these points, which were dropped, changed or guessed:",
+	prerequisite: "Set these up first:",
+	remark:       "Good to know:",
 }
 
-// parseReference accepts kubectl's forms: "hpa web", "hpa/web", "scaledobject.keda.sh/web".
-func parseReference(args []string) (kind, name string, err error) {
-	joined := strings.Join(args, "/")
-	kind, name, ok := strings.Cut(joined, "/")
-	if !ok || name == "" || strings.Contains(name, "/") {
-		return "", "", fmt.Errorf("%q: specify the autoscaler to replace, as in hpa/web or scaledobject/web", strings.Join(args, " "))
+// writeReport prints the notes and the next steps. For several autoscalers it ends with a summary.
+func (r *result) writeReport(w io.Writer) {
+	isSingle := len(r.drafts) == 1 && len(r.failures) == 0
+	for kind, heading := range headings {
+		r.writeNotes(w, noteKind(kind), heading, !isSingle)
 	}
-	switch strings.ToLower(kind) {
-	case "hpa", "horizontalpodautoscaler", "horizontalpodautoscalers", "horizontalpodautoscaler.autoscaling", "horizontalpodautoscalers.autoscaling":
-		return kindHPA, name, nil
-	case "so", "scaledobject", "scaledobjects", "scaledobject.keda.sh", "scaledobjects.keda.sh":
-		return kindScaledObject, name, nil
+	if isSingle {
+		a := r.drafts[0].autoScaler
+		writeSteps(w, a.Namespace, a.Name, a.Spec.TargetRef.Name, strings.Replace(r.drafts[0].source.reference(), "/", " ", 1))
+	} else {
+		writeSteps(w, "NAMESPACE", "NAME", "DEPLOYMENT", "KIND NAME")
 	}
-	return "", "", fmt.Errorf("%q: an hpa or a scaledobject can be handed over", kind)
+	if !isSingle || r.generated > 0 {
+		r.writeSummary(w)
+	}
+}
+
+// writeNotes prints a note only once, however many drafts have it.
+func (r *result) writeNotes(w io.Writer, kind noteKind, heading string, withSources bool) {
+	var texts []string
+	sources := map[string][]source{}
+	for _, d := range r.drafts {
+		for _, n := range d.notes {
+			if n.kind != kind {
+				continue
+			}
+			if sources[n.text] == nil {
+				texts = append(texts, n.text)
+			}
+			sources[n.text] = append(sources[n.text], d.source)
+		}
+	}
+	if len(texts) == 0 {
+		return
+	}
+	fmt.Fprintln(w, heading)
+	for _, text := range texts {
+		fmt.Fprintln(w, "  -", text)
+		if withSources {
+			for _, s := range sources[text] {
+				fmt.Fprintln(w, "     ", s)
+			}
+		}
+	}
+	fmt.Fprintln(w)
+}
+
+// writeSteps changes the AutoScaler through its manifest, because the next apply would undo a patch.
+func writeSteps(w io.Writer, namespace, name, target, old string) {
+	kubectl := "kubectl"
+	if namespace != "" {
+		kubectl += " -n " + namespace
+	}
+	fmt.Fprintf(w, `Next steps. The old autoscaler keeps scaling until step 3, and each step can be undone:
+
+  1. Apply the draft, which is a dry run, and compare it with the old autoscaler (docs/rollout.md).
+       kubectl apply -f draft.yaml
+       %[1]s get autoscaler %[2]s -o wide
+     To try it on recorded load first:
+       kubectl autoscaler replay -f draft.yaml --load load.json --compare hpa
+
+  2. Remove dryRun: true from the manifest and apply it again. The AutoScaler then waits for its turn.
+
+  3. Remove the old autoscaler from your manifests and delete it. The AutoScaler takes over.
+       %[1]s delete %[4]s
+       %[1]s wait autoscaler/%[2]s --for=condition=Bound --timeout=60s
+
+To roll back, set paused: true in the manifest and apply it. Wait until the guard is open, recreate the old
+autoscaler, and delete the AutoScaler.
+       %[1]s wait scalebinding/%[3]s --for=jsonpath='{.spec.guard}'=Open --timeout=60s
+
+If a manifest or chart sets spec.replicas of the Deployment, see docs/gitops.md.
+`, kubectl, name, target, old)
+}
+
+func (r *result) writeSummary(w io.Writer) {
+	var review, setUp []string
+	for _, d := range r.drafts {
+		if d.has(needsReview) {
+			review = append(review, d.source.String())
+		} else if d.has(prerequisite) {
+			setUp = append(setUp, d.source.String())
+		}
+	}
+	fmt.Fprintf(w, "\nSummary\n  Ready to apply: %d\n", len(r.drafts)-len(review)-len(setUp))
+	for _, group := range []struct {
+		heading string
+		lines   []string
+	}{{"Complete, but with something to set up first", setUp}, {"To review", review}, {"Not converted", r.failures}} {
+		fmt.Fprintf(w, "  %s: %d\n", group.heading, len(group.lines))
+		for _, line := range group.lines {
+			fmt.Fprintln(w, "     ", line)
+		}
+	}
+	if r.generated > 0 {
+		fmt.Fprintf(w, "  HPAs skipped because they belong to one of these ScaledObjects: %d\n", r.generated)
+	}
 }

@@ -1,0 +1,193 @@
+package handover
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	autoscalingv2 "k8s.io/api/autoscaling/v2"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/manifest"
+)
+
+const (
+	kindHPA          = "HorizontalPodAutoscaler"
+	kindScaledObject = "ScaledObject"
+)
+
+// kinds has the versions that are read from a cluster.
+var kinds = map[string]schema.GroupVersionKind{
+	kindHPA:          autoscalingv2.SchemeGroupVersion.WithKind(kindHPA),
+	kindScaledObject: {Group: "keda.sh", Version: "v1alpha1", Kind: kindScaledObject},
+}
+
+// source is an HPA or a ScaledObject to convert.
+type source struct {
+	*unstructured.Unstructured
+	// document is nil for an object from a cluster.
+	document *manifest.Document
+}
+
+// reference returns the object in kubectl's syntax, for example "hpa/web".
+func (s source) reference() string { return kindPrefix(s.GetKind()) + s.GetName() }
+
+// String identifies the object in messages.
+func (s source) String() string {
+	text := s.GetKind() + " " + strings.TrimPrefix(s.GetNamespace()+"/"+s.GetName(), "/")
+	if s.document != nil {
+		text = s.document.Position.String() + ": " + text
+	}
+	return cli.Escape(strings.TrimSpace(text))
+}
+
+// input has at least one source, or else says why something could not be read.
+type input struct {
+	sources    []source
+	unreadable []string
+}
+
+// selection is what the arguments ask for. An empty field matches everything.
+type selection struct{ kind, name string }
+
+func (s selection) matches(kind, name string) bool {
+	return (s.kind == "" || s.kind == kind) && (s.name == "" || s.name == name)
+}
+
+func (s selection) String() string {
+	switch {
+	case s.kind == "":
+		return kindHPA + " or " + kindScaledObject
+	case s.name == "":
+		return s.kind
+	}
+	return fmt.Sprintf("%s %q", s.kind, s.name)
+}
+
+// parseSelection accepts kubectl's forms: "hpa", "hpa web", "hpa/web" and "scaledobject.keda.sh/web".
+func parseSelection(args []string) (selection, error) {
+	if len(args) == 0 {
+		return selection{}, nil
+	}
+	kind, name, hasName := strings.Cut(strings.Join(args, "/"), "/")
+	if !hasName || name != "" && !strings.Contains(name, "/") {
+		switch strings.ToLower(kind) {
+		case "hpa", "horizontalpodautoscaler", "horizontalpodautoscalers", "horizontalpodautoscaler.autoscaling", "horizontalpodautoscalers.autoscaling":
+			return selection{kindHPA, name}, nil
+		case "so", "scaledobject", "scaledobjects", "scaledobject.keda.sh", "scaledobjects.keda.sh":
+			return selection{kindScaledObject, name}, nil
+		}
+	}
+	return selection{}, fmt.Errorf("%q: specify the autoscaler to replace, as in hpa/web or scaledobject/web", strings.Join(args, " "))
+}
+
+func (o *options) read(ctx context.Context, args []string) (input, error) {
+	wanted, err := parseSelection(args)
+	if err != nil {
+		return input{}, err
+	}
+	everything := o.all || o.kube.AllNamespaces
+	switch {
+	case wanted.name != "" && everything:
+		return input{}, errors.New("a name cannot be combined with --all or -A: leave one of them out")
+	case len(o.files) > 0:
+		return o.readFiles(wanted)
+	case wanted.kind == "" && !everything && o.kube.ExplicitNamespace() == "":
+		return input{}, errors.New("specify what to replace: hpa/NAME, scaledobject/NAME, --all for the namespace, -A for the cluster, or -f FILENAME")
+	}
+	namespace, err := o.kube.Namespace()
+	if err != nil {
+		return input{}, err
+	}
+	reader, err := o.kube.Client()
+	if err != nil {
+		return input{}, err
+	}
+	if wanted.name != "" {
+		return get(ctx, reader, namespace, wanted)
+	}
+	return list(ctx, reader, namespace, wanted)
+}
+
+func get(ctx context.Context, reader client.Reader, namespace string, wanted selection) (input, error) {
+	u := &unstructured.Unstructured{}
+	u.SetGroupVersionKind(kinds[wanted.kind])
+	switch err := reader.Get(ctx, client.ObjectKey{Namespace: namespace, Name: wanted.name}, u); {
+	case meta.IsNoMatchError(err):
+		return input{}, fmt.Errorf("this cluster does not serve %ss: is KEDA installed?", wanted.kind)
+	case apierrors.IsNotFound(err):
+		return input{}, fmt.Errorf("there is no %s %s in namespace %s", wanted.kind, wanted.name, namespace)
+	case err != nil:
+		return input{}, fmt.Errorf("read %s %s/%s: %w", wanted.kind, namespace, wanted.name, err)
+	}
+	return input{sources: []source{{Unstructured: u}}}, nil
+}
+
+func list(ctx context.Context, reader client.Reader, namespace string, wanted selection) (input, error) {
+	var in input
+	for _, kind := range []string{kindHPA, kindScaledObject} {
+		if !wanted.matches(kind, "") {
+			continue
+		}
+		objects := &unstructured.UnstructuredList{}
+		objects.SetGroupVersionKind(kinds[kind])
+		// A cluster without KEDA has no ScaledObjects, which is not an error.
+		if err := reader.List(ctx, objects, client.InNamespace(namespace)); err != nil && !meta.IsNoMatchError(err) {
+			in.unreadable = append(in.unreadable, cli.Escape(fmt.Sprintf("list %ss: %v", kind, err)))
+		}
+		for i := range objects.Items {
+			in.sources = append(in.sources, source{Unstructured: &objects.Items[i]})
+		}
+	}
+	switch {
+	case len(in.sources)+len(in.unreadable) > 0:
+		return in, nil
+	case namespace == "":
+		return input{}, fmt.Errorf("there is no %s in the cluster", wanted)
+	}
+	return input{}, fmt.Errorf("there is no %s in namespace %s", wanted, namespace)
+}
+
+// readFiles sets a missing namespace only from -n. The context's namespace says nothing about where
+// Kustomize or Helm will put the object.
+func (o *options) readFiles(wanted selection) (input, error) {
+	reader := manifest.Source{In: o.streams.In, Recursive: o.recursive, Keep: func(_, kind string) bool { return kinds[kind].Kind != "" }}
+	set := reader.Read(o.files...)
+	var in input
+	for _, err := range set.Errors {
+		in.unreadable = append(in.unreadable, cli.Escape(err.Position.String()+": "+err.Message))
+	}
+	var others []string
+	for _, document := range set.Documents {
+		s := source{document.Object, document}
+		if namespace := o.kube.ExplicitNamespace(); namespace != "" && !hasNamespace(s.Unstructured) {
+			s.SetNamespace(namespace)
+		}
+		if wanted.matches(s.GetKind(), s.GetName()) {
+			in.sources = append(in.sources, s)
+		} else {
+			others = append(others, s.reference())
+		}
+	}
+	inNamespace := func(s source) bool { return s.GetNamespace() == o.kube.ExplicitNamespace() }
+	if wanted.name != "" && o.kube.ExplicitNamespace() != "" && slices.ContainsFunc(in.sources, inNamespace) {
+		in.sources = slices.DeleteFunc(in.sources, func(s source) bool { return !inNamespace(s) })
+	}
+	files := strings.Join(o.files, ", ")
+	switch {
+	case len(in.sources)+len(in.unreadable) > 0:
+		return in, nil
+	case set.Empty():
+		return input{}, fmt.Errorf("%s: contains no objects", files)
+	case len(others) > 0:
+		return input{}, fmt.Errorf("%s: contains no %s, only %s", files, wanted, cli.Escape(strings.Join(others, ", ")))
+	}
+	return input{}, fmt.Errorf("%s: contains no %s", files, wanted)
+}
