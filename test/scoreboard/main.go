@@ -14,6 +14,9 @@ import (
 	"slices"
 	"time"
 
+	"github.com/spf13/pflag"
+
+	"example.com/platform/autoscale-operator/internal/loadfile"
 	"example.com/platform/autoscale-operator/test/scoreboard/loads"
 )
 
@@ -25,20 +28,22 @@ const (
 func main() {
 	folder := flag.String("traces", "", "Play the CSV files of this folder, and not the generated loads.")
 	page := flag.String("page", "docs/scoreboard.md", "The page whose tables and charts are written.")
+	format := loadfile.Options{Warn: func(text string) { fmt.Fprintln(os.Stderr, "warning:", text) }}
+	format.Flags().VisitAll(func(f *pflag.Flag) { flag.Var(f.Value, f.Name, f.Usage) })
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()
-	if err := scoreboard(ctx, *folder, *page); err != nil {
+	if err := scoreboard(ctx, *folder, *page, format); err != nil {
 		fmt.Fprintln(os.Stderr, "scoreboard:", err)
 		os.Exit(1) //nolint:gocritic // stop has nothing left to do
 	}
 }
 
-func scoreboard(ctx context.Context, folder, page string) error {
+func scoreboard(ctx context.Context, folder, page string, format loadfile.Options) error {
 	place, played := "generated", loads.Synthetic(seed, days)
 	if folder != "" {
 		var err error
-		if played, err = loads.Read(folder); err != nil {
+		if played, err = loads.Read(ctx, folder, format); err != nil {
 			return err
 		}
 		place = "recorded"

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"example.com/platform/autoscale-operator/internal/loadfile"
 	"example.com/platform/autoscale-operator/scaling/simulate"
 	"example.com/platform/autoscale-operator/test/scoreboard/loads"
 )
@@ -94,8 +95,8 @@ func TestALoadHasADailyPatternWhereADayResemblesTheLast(t *testing.T) {
 
 func TestARecordingIsReadWhateverItsUnit(t *testing.T) {
 	folder := t.TempDir()
-	require.NoError(t, os.WriteFile(filepath.Join(folder, "shop.csv"), []byte("time,value\n60,100\n120,200\n180,300\n"), 0o600))
-	read, err := loads.Read(folder)
+	require.NoError(t, os.WriteFile(filepath.Join(folder, "shop.csv"), []byte("Load;\nZeit;Wert\n14.03.2026 09:02;300,0\n14.03.2026 09:01;200,0\n14.03.2026 09:00;100,0\n"), 0o600))
+	read, err := loads.Read(t.Context(), folder, loadfile.Options{})
 	require.NoError(t, err)
 	require.Len(t, read, 1)
 	assert.Equal(t, "shop", read[0].Name)
@@ -104,19 +105,20 @@ func TestARecordingIsReadWhateverItsUnit(t *testing.T) {
 
 func TestABadRecordingIsRefusedWithItsLine(t *testing.T) {
 	for rows, want := range map[string]string{
-		"60,1\n120,2\n240,3": "line 4: it is 2m0s after the line before",
-		"60,1\n60,2":         "line 3: it is 0s after the line before",
-		"120,1\n60,2":        "line 3: it is -1m0s after the line before",
-		"60000,1\n120000,2":  "line 3: it is 16h40m0s after the line before; use ascending Unix seconds",
-		"60,1\n120,NaN":      "line 3: the value is NaN",
-		"60,+Inf\n120,1":     "line 2: the value is +Inf",
-		"60,1\n120,-1":       "line 3: the value is -1",
-		"60,0\n120,0":        "all values are 0",
+		"60,1\n120,2\n240,3": ":4: it is 2m0s after the time before",
+		"60,1\n60,2":         ":3: has the time 1970-01-01T00:01:00Z of line 2 again",
+		"60000,1\n120000,2":  ":3: it is 16h40m0s after the time before",
+		"60,1\n120,NaN":      ":3: the value is NaN",
+		"60,1\n120,":         ":3: the value is missing",
+		"60,+Inf\n120,1":     ":2: the value is +Inf",
+		"60,1\n120,-1":       ":3: the value is -1",
+		"60,0\n120,0":        ": all values are 0",
+		"60,1":               ": has one row",
 	} {
 		folder := t.TempDir()
 		require.NoError(t, os.WriteFile(filepath.Join(folder, "shop.csv"), []byte("time,value\n"+rows), 0o600))
-		_, err := loads.Read(folder)
-		assert.ErrorContains(t, err, "shop.csv: "+want)
+		_, err := loads.Read(t.Context(), folder, loadfile.Options{})
+		assert.ErrorContains(t, err, "shop.csv"+want)
 	}
 }
 

@@ -2,17 +2,16 @@
 package loads
 
 import (
-	"cmp"
-	"encoding/csv"
+	"context"
 	"errors"
 	"fmt"
 	"math"
 	"os"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"time"
 
+	"example.com/platform/autoscale-operator/internal/loadfile"
 	"example.com/platform/autoscale-operator/scaling"
 )
 
@@ -42,46 +41,58 @@ func mean(values []float64) float64 {
 // meanReplicas is how many replicas a recording needs on average. Its unit is unknown.
 const meanReplicas = 10
 
-// Read reads the CSV files of a folder: a header, then rows of a time in Unix seconds and a value.
-func Read(folder string) ([]Load, error) {
-	files, err := filepath.Glob(filepath.Join(folder, "*.csv"))
+// Read reads the CSV files of a folder. Each has a time and one value in each row, at a constant step.
+func Read(ctx context.Context, folder string, format loadfile.Options) ([]Load, error) {
+	entries, err := os.ReadDir(folder)
 	if err != nil {
 		return nil, err
 	}
-	if len(files) == 0 {
-		return nil, fmt.Errorf("%s has no CSV files", folder)
-	}
-	all := make([]Load, len(files))
-	for i, file := range files {
-		if all[i], err = readFile(file); err != nil {
-			return nil, fmt.Errorf("%s: %w", file, err)
+	var all []Load
+	for _, entry := range entries {
+		if !strings.EqualFold(filepath.Ext(entry.Name()), ".csv") {
+			continue
 		}
+		l, err := readFile(ctx, filepath.Join(folder, entry.Name()), format)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, l)
+	}
+	if len(all) == 0 {
+		return nil, fmt.Errorf("%s has no CSV files", folder)
 	}
 	return all, nil
 }
 
-func readFile(name string) (Load, error) {
+func readFile(ctx context.Context, name string, format loadfile.Options) (Load, error) {
 	file, err := os.Open(name)
 	if err != nil {
 		return Load{}, err
 	}
 	defer file.Close()
-	rows, err := csv.NewReader(file).ReadAll()
+	table, err := loadfile.Open(ctx, name, file, format)
 	if err != nil {
 		return Load{}, err
 	}
-	const fewest = 3 // the header, and two rows with a step between them
-	if len(rows) < fewest || len(rows[0]) != 2 {
-		return Load{}, errors.New("expected a header and at least two rows of time,value")
+	defer table.Close()
+	column, err := table.OnlyColumn()
+	if err != nil {
+		return Load{}, err
 	}
-	l := Load{Name: strings.TrimSuffix(filepath.Base(name), ".csv")}
-	for i, row := range rows[1:] {
+	l := Load{Name: strings.TrimSuffix(filepath.Base(name), filepath.Ext(name))}
+	for row, err := range table.Rows(ctx, column) {
+		if err != nil {
+			return Load{}, err
+		}
 		if err := l.appendRow(row); err != nil {
-			return Load{}, fmt.Errorf("line %d: %w", i+2, err)
+			return Load{}, &loadfile.PositionError{Name: name, Line: row.Line, Err: err}
 		}
 	}
+	if len(l.Values) < 2 {
+		return Load{}, fmt.Errorf("%s: has one row; at least two are needed", name)
+	}
 	if mean(l.Values) == 0 {
-		return Load{}, errors.New("all values are 0; leave the file out")
+		return Load{}, fmt.Errorf("%s: all values are 0; leave the file out", name)
 	}
 	scale := meanReplicas / mean(l.Values)
 	for i := range l.Values {
@@ -90,22 +101,20 @@ func readFile(name string) (Load, error) {
 	return l, nil
 }
 
-func (l *Load) appendRow(row []string) error {
-	seconds, timeErr := strconv.ParseInt(row[0], 10, 64)
-	value, valueErr := strconv.ParseFloat(row[1], 64)
-	if err := cmp.Or(timeErr, valueErr); err != nil {
-		return err
-	}
-	at := time.Unix(seconds, 0).UTC()
+// appendRow rejects gaps, because the scoreboard can judge an autoscaler only against a known load.
+func (l *Load) appendRow(row loadfile.Row) error {
+	at, value := time.UnixMicro(row.At).UTC(), row.Cells[0].Value
 	switch step := at.Sub(l.Start) - time.Duration(len(l.Values)-1)*l.Step; {
+	case row.Cells[0].Absent:
+		return errors.New("the value is missing; fill the gap")
 	case value < 0 || math.IsNaN(value) || math.IsInf(value, 0):
 		return fmt.Errorf("the value is %v; use a finite number of 0 or more", value)
 	case len(l.Values) == 0:
 		l.Start = at
 	case len(l.Values) > 1 && step != l.Step:
-		return fmt.Errorf("it is %s after the line before, and the others are %s apart; resample the file", step, l.Step)
-	case step <= 0 || step > time.Hour:
-		return fmt.Errorf("it is %s after the line before; use ascending Unix seconds, at most an hour apart", step)
+		return fmt.Errorf("it is %s after the time before, and the others are %s apart; resample the file", step, l.Step)
+	case step > time.Hour:
+		return fmt.Errorf("it is %s after the time before; use rows that are at most an hour apart", step)
 	default:
 		l.Step = step
 	}

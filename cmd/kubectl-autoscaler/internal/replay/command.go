@@ -18,6 +18,7 @@ import (
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/report"
+	"example.com/platform/autoscale-operator/internal/loadfile"
 	"example.com/platform/autoscale-operator/scaling/simulate"
 )
 
@@ -61,6 +62,8 @@ type options struct {
 	name       string
 	config     string
 	loads      []string
+	columns    []string
+	format     loadfile.Options
 	prometheus string
 	from, to   string
 	step       time.Duration
@@ -101,6 +104,8 @@ func Command(streams cli.Streams, platform *Platform) *cobra.Command {
 		flags.StringVar(&o.config, "config", "", "The operator's configuration file, for its defaults and limits.")
 	}
 	flags.StringArrayVar(&o.loads, "load", nil, "The recorded load: the JSON of a range query, or CSV; - for standard input. With several metrics METRIC=FILE for each, or one CSV whose first line names them. The arrivals of a backlog are METRIC:arrivals.")
+	flags.StringArrayVar(&o.columns, "column", nil, "Name or position of the CSV column with the load, if there are several. With several metrics METRIC=COLUMN for each.")
+	flags.AddFlagSet(o.format.Flags())
 	flags.StringVar(&o.prometheus, "prometheus", "", "URL of a Prometheus to read the load from, using the profiles' queries.")
 	flags.StringVar(&o.from, "from", "", "Start of the replay: RFC 3339 (2026-11-27T08:00:00Z), Unix seconds, or a duration before now (168h).")
 	flags.StringVar(&o.to, "to", "", "End of the replay, in the same formats. Defaults to now with --prometheus.")

@@ -5,11 +5,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
-	"os"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
@@ -73,7 +70,7 @@ func (o *options) openLoad(ctx context.Context, s *input) (*load, error) {
 	if o.prometheus != "" {
 		err = o.queryPrometheus(ctx, l, s, from, to)
 	} else {
-		err = o.openFiles(l, s, from, to)
+		err = o.openFiles(ctx, l, s, from, to)
 	}
 	if err != nil {
 		return nil, errors.Join(err, l.close())
@@ -99,121 +96,7 @@ func (o *options) parseTime(flag, text string) (time.Time, error) {
 	return time.Time{}, fmt.Errorf("%s %q: write a time as 2026-11-27T08:00:00Z, seconds since 1970, or how long ago, as 168h", flag, text)
 }
 
-// openFiles finds each column in one of the files.
-func (o *options) openFiles(l *load, s *input, from, to time.Time) error {
-	var files []*trace.File
-	for _, text := range o.loads {
-		names, path := l.parseFlag(text)
-		if err := l.checkMetricName(path); err != nil {
-			return err
-		}
-		file, err := trace.Open(path, trace.Options{Stdin: o.streams.In, Series: s.series(names), Warn: o.warn})
-		if err != nil {
-			return err
-		}
-		files = append(files, file)
-		l.stop = append(l.stop, file.Close)
-		if err := l.assign(len(l.cursors), names, path, file); err != nil {
-			return err
-		}
-		cursor, err := trace.NewCursor(trace.Between(file.Rows(), from, to), o.step)
-		if err != nil {
-			return withFileName(path, err)
-		}
-		l.add(cursor)
-	}
-	for _, w := range l.columns {
-		if w.cursor < 0 {
-			return fmt.Errorf("no load is recorded for %s; pass it with --load %s=FILE", w.name, w.name)
-		}
-	}
-	l.fractionRead = func(time.Time) float64 {
-		var read, size int64
-		for _, file := range files {
-			read, size = read+file.BytesRead(), size+file.Size
-		}
-		if size == 0 {
-			return 0
-		}
-		return float64(read) / float64(size)
-	}
-	return nil
-}
-
-// withFileName adds the file name unless the error has it already.
-func withFileName(path string, err error) error {
-	var placed *trace.PositionError
-	if errors.As(err, &placed) {
-		return err
-	}
-	return fmt.Errorf("%s: %w", cli.Escape(path), err)
-}
-
 func (o *options) warn(text string) { fmt.Fprintln(o.streams.Err, "warning:", cli.Escape(text)) }
-
-// parseFlag parses METRIC=FILE or FILE and returns the columns to look for. A plain FILE supplies all unassigned
-// columns.
-func (l *load) parseFlag(text string) (names []string, path string) {
-	if name, path, ok := strings.Cut(text, "="); ok && slices.ContainsFunc(l.columns, func(w column) bool { return w.name == name }) {
-		return []string{name}, path
-	}
-	for _, w := range l.columns {
-		if w.cursor < 0 {
-			names = append(names, w.name)
-		}
-	}
-	return names, text
-}
-
-// checkMetricName reports an unknown metric if path looks like METRIC=FILE and no such file exists.
-func (l *load) checkMetricName(path string) error {
-	name, _, ok := strings.Cut(path, "=")
-	if !ok {
-		return nil
-	}
-	if _, err := os.Stat(path); !errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	known := make([]string, len(l.columns))
-	for i := range l.columns {
-		known[i] = l.columns[i].name
-	}
-	return fmt.Errorf("--load %s: there is no metric %s; there are %s", cli.Escape(path), cli.Escape(name), strings.Join(known, ", "))
-}
-
-// assign matches a file's columns by header, or by order if there is no header. A single column needs no name.
-func (l *load) assign(cursor int, names []string, path string, file *trace.File) error {
-	columns := file.Columns()
-	if len(columns) == len(names) && (len(names) == 1 || !file.HasHeader()) {
-		for i, name := range names {
-			l.set(name, cursor, i)
-		}
-		return nil
-	}
-	found := 0
-	for i, column := range columns {
-		if slices.Contains(names, column) {
-			l.set(column, cursor, i)
-			found++
-		}
-	}
-	switch {
-	case found > 0:
-		return nil
-	case file.HasHeader():
-		return fmt.Errorf("%s: has the columns %s, and none of %s", cli.Escape(path), cli.Escape(strings.Join(columns, ", ")), strings.Join(names, ", "))
-	}
-	return fmt.Errorf("%s: has %d columns of values and no names in its first line, for %s; give it a first line such as time,%s, or one file for each by --load %s=FILE",
-		cli.Escape(path), len(columns), strings.Join(names, ", "), strings.Join(names, ","), l.columns[0].name)
-}
-
-func (l *load) set(name string, cursor, cell int) {
-	for i := range l.columns {
-		if l.columns[i].name == name {
-			l.columns[i].cursor, l.columns[i].cell = cursor, cell
-		}
-	}
-}
 
 // series returns the labels that select the target's series of a PerTarget profile, or nil.
 func (s *input) series(names []string) trace.Labels {

@@ -366,7 +366,6 @@ func TestWhatIsWrongIsSaidWithItsPlaceAndTheWayOut(t *testing.T) {
 		"a wrong bound":               {[]string{"-f", edited("maxReplicas: 20", "maxReplicas: 1"), "--load", day}, "edited.yaml:10:3: spec.maxReplicas"},
 		"a wrong query":               {[]string{"-f", edited("sum(rate", "sum(rat"), "--load", day}, ": spec.query"},
 		"a key twice":                 {[]string{"-f", edited("  maxReplicas: 20", "  maxReplicas: 20\n  maxReplicas: 30"), "--load", day}, "spec.maxReplicas is duplicated"},
-		"a number for a text":         {[]string{"-f", edited(`targetPerReplica: "100"`, "targetPerReplica: 100"), "--load", day}, "spec.metrics[0].targetPerReplica: text in quotes is expected, and not a number"},
 		"a fraction of a replica":     {[]string{"-f", edited("minReplicas: 2", "minReplicas: 2.5"), "--load", day}, "edited.yaml:9:3: spec.minReplicas: a whole number is expected, and not 2.5"},
 		"a text for a map":            {[]string{"-f", edited("  targetRef:\n", "  targetRef: web\n  x:\n"), "--load", day}, "spec.targetRef: a map of fields is expected, and not text"},
 		"a name that is none":         {[]string{"-f", edited("name: order-service", "name: Not A Name"), "--load", day}, `edited.yaml:4:3: metadata.name: "Not A Name": a lowercase RFC 1123`},

@@ -3,11 +3,16 @@ package trace
 import (
 	"bufio"
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os"
+	"regexp"
 	"sync/atomic"
+
+	"example.com/platform/autoscale-operator/internal/loadfile"
+	"example.com/platform/autoscale-operator/internal/textfile"
 )
 
 // Stdin is the name for standard input.
@@ -15,56 +20,53 @@ const Stdin = "-"
 
 // File is a recording in a file.
 type File struct {
-	// Size is in bytes, or 0 if unknown.
-	Size int64
-
-	columns   []string
-	hasHeader bool
+	// Table is nil for JSON, which has a single column.
+	Table *loadfile.Table
 
 	name string
 	file io.ReadCloser
+	// size is 0 unless the file is a regular one.
+	size int64
 	read atomic.Int64
-	rows Rows
+	json Rows
 }
 
 // Options configure Open.
 type Options struct {
+	// Options.Warn also receives the warnings in a Prometheus response.
+	loadfile.Options
 	// Stdin is read for the name "-".
 	Stdin io.Reader
 	// Series selects a series of a JSON file. If nil, there must be exactly one.
 	Series Labels
-	// Warn receives the warnings in a Prometheus response.
-	Warn func(string)
 }
 
-var byteOrderMark = []byte("\xef\xbb\xbf")
+// jsonStart does not match a title in brackets or a PromQL selector as a column's name.
+var jsonStart = regexp.MustCompile(`^\s*(\{\s*("|\}|$)|\[\s*([\[\]{]|$))`)
 
 // Open opens a file and detects whether it is CSV or JSON.
-func Open(name string, o Options) (*File, error) {
+func Open(ctx context.Context, name string, o Options) (*File, error) {
 	f := &File{name: name}
 	if err := f.open(o.Stdin); err != nil {
 		return nil, err
 	}
 	in := bufio.NewReaderSize(countingReader{f.file, &f.read}, 64<<10)
-	if mark, _ := in.Peek(len(byteOrderMark)); bytes.Equal(mark, byteOrderMark) {
-		_, _ = in.Discard(len(byteOrderMark)) // cannot fail after Peek
-	}
 	head, err := in.Peek(512)
 	if err != nil && !errors.Is(err, io.EOF) {
 		return nil, errors.Join(&PositionError{Name: name, Err: err}, f.Close())
 	}
-	switch text := bytes.TrimLeft(head, " \t\r\n"); {
-	case bytes.IndexByte(head, 0) >= 0:
-		return nil, errors.Join(&PositionError{Name: name, Err: errors.New("is not text; CSV, or the JSON of a range query, is expected")}, f.Close())
-	case len(text) > 0 && (text[0] == '{' || text[0] == '['):
-		f.rows, f.columns = ReadJSON(in, o.Series, o.Warn), []string{""}
+	text, _ := io.ReadAll(textfile.NewReader(bytes.NewReader(head))) // reading from memory cannot fail
+	if jsonStart.Match(text) {
+		f.json = ReadJSON(textfile.NewReader(in), o.Series, o.Warn)
 		return f, nil
 	}
-	c, err := newCSV(in, f.displayName())
-	if err != nil {
+	var content io.Reader = in
+	if f.size > 0 {
+		content = f.file
+	}
+	if f.Table, err = loadfile.Open(ctx, f.Name(), content, o.Options); err != nil {
 		return nil, errors.Join(err, f.Close())
 	}
-	f.columns, f.hasHeader, f.rows = c.columns, c.hasHeader, c.rows
 	return f, nil
 }
 
@@ -79,34 +81,45 @@ func (f *File) open(stdin io.Reader) error {
 	}
 	f.file = file
 	if info, err := file.Stat(); err == nil && info.Mode().IsRegular() {
-		f.Size = info.Size()
+		f.size = info.Size()
 	}
 	return nil
 }
 
-func (f *File) displayName() string {
+// Name returns the file's name for messages.
+func (f *File) Name() string {
 	if f.name == Stdin {
 		return "standard input"
 	}
 	return f.name
 }
 
-// Columns returns the names of the value columns, or empty strings without a header.
-func (f *File) Columns() []string { return f.columns }
-
-// HasHeader reports whether the first line names the columns.
-func (f *File) HasHeader() bool { return f.hasHeader }
-
-// BytesRead returns the number of bytes read so far.
-func (f *File) BytesRead() int64 { return f.read.Load() }
+// Progress returns the share of the file that has been read, or 0 if that is unknown.
+func (f *File) Progress() float64 {
+	switch {
+	case f.Table != nil:
+		return f.Table.Progress()
+	case f.size == 0:
+		return 0
+	}
+	return float64(f.read.Load()) / float64(f.size)
+}
 
 // Close closes the file.
-func (f *File) Close() error { return f.file.Close() }
+func (f *File) Close() error {
+	if f.Table == nil {
+		return f.file.Close()
+	}
+	return errors.Join(f.Table.Close(), f.file.Close())
+}
 
-// Rows can be read once.
-func (f *File) Rows() Rows {
+// Rows returns the given columns of a table, or the only one of JSON. It can be called once.
+func (f *File) Rows(ctx context.Context, columns ...int) Rows {
+	if f.Table != nil {
+		return f.Table.Rows(ctx, columns...)
+	}
 	return func(yield func(Row, error) bool) {
-		for row, err := range f.rows {
+		for row, err := range f.json {
 			if !yield(row, f.withPosition(err)) {
 				return
 			}
@@ -120,8 +133,8 @@ func (f *File) withPosition(err error) error {
 	if !errors.As(err, &at) {
 		return err
 	}
-	posErr := &PositionError{Name: f.displayName(), Err: at.err}
-	if f.name == Stdin {
+	posErr := &PositionError{Name: f.Name(), Err: at.err}
+	if f.size == 0 {
 		posErr.Err = fmt.Errorf("%w (after %d bytes)", at.err, at.offset)
 		return posErr
 	}
@@ -130,7 +143,7 @@ func (f *File) withPosition(err error) error {
 		return posErr
 	}
 	defer file.Close()
-	posErr.Line, posErr.Column = position(io.LimitReader(file, at.offset))
+	posErr.Line, posErr.Column = position(io.LimitReader(textfile.NewReader(file), at.offset))
 	return posErr
 }
 

@@ -8,8 +8,9 @@ import (
 	"io"
 	"math"
 	"strconv"
-	"strings"
 	"time"
+
+	"example.com/platform/autoscale-operator/internal/loadfile"
 )
 
 // Labels select one of several series. If nil, there must be exactly one.
@@ -321,11 +322,4 @@ func parseValue(text string) (float64, error) {
 }
 
 // excerpt truncates and escapes untrusted text for an error message.
-func excerpt(text string) string {
-	const limit = 120
-	if len(text) > limit {
-		text = strings.ToValidUTF8(text[:limit], "") + "…"
-	}
-	quoted := strconv.QuoteToGraphic(text)
-	return strings.ReplaceAll(quoted[1:len(quoted)-1], `\"`, `"`)
-}
+func excerpt(text string) string { return loadfile.Excerpt(text) }

@@ -6,30 +6,23 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"iter"
 	"strings"
 	"time"
 
-	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
+	"example.com/platform/autoscale-operator/internal/loadfile"
 )
 
-// Row has the values at one timestamp.
-type Row struct {
-	// At is the time in Unix microseconds.
-	At int64
-	// Cells has a value for each column. The next row overwrites it.
-	Cells []Cell
-}
-
-// Cell is one value. It may be NaN, infinite or negative; the policy validates it.
-type Cell struct {
-	Value float64
-	// Absent is true if no value was recorded.
-	Absent bool
-}
-
-// Rows iterates in ascending time order and stops after an error.
-type Rows = iter.Seq2[Row, error]
+// All sources return the types of the CSV reader.
+type (
+	// Row has the values at one timestamp.
+	Row = loadfile.Row
+	// Cell is one value.
+	Cell = loadfile.Cell
+	// Rows iterates in ascending time order and stops after an error.
+	Rows = loadfile.Rows
+	// PositionError is an error at a position in a recording.
+	PositionError = loadfile.PositionError
+)
 
 const (
 	// maxValueBytes limits the input for one row, or before the first row.
@@ -60,28 +53,6 @@ func (b *limitedReader) Read(p []byte) (int, error) {
 	b.read += int64(n)
 	return n, err
 }
-
-// PositionError is an error at a position in a recording.
-type PositionError struct {
-	Name string
-	// Line and Column start at 1. They are 0 if unknown.
-	Line, Column int
-	Err          error
-}
-
-func (e *PositionError) Error() string {
-	name := cli.Escape(e.Name)
-	switch {
-	case e.Line == 0:
-		return fmt.Sprintf("%s: %v", name, e.Err)
-	case e.Column == 0:
-		return fmt.Sprintf("%s:%d: %v", name, e.Line, e.Err)
-	}
-	return fmt.Sprintf("%s:%d:%d: %v", name, e.Line, e.Column, e.Err)
-}
-
-// Unwrap returns the error without its position.
-func (e *PositionError) Unwrap() error { return e.Err }
 
 // offsetError is an error at a byte of the input, from 0.
 type offsetError struct {

@@ -3,7 +3,6 @@ package trace_test
 import (
 	"bytes"
 	"fmt"
-	"io"
 	"math"
 	"os"
 	"path/filepath"
@@ -15,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/trace"
+	"example.com/platform/autoscale-operator/internal/loadfile"
 )
 
 const second = int64(time.Second / time.Microsecond)
@@ -26,15 +26,24 @@ func write(t *testing.T, name, text string) string {
 	return path
 }
 
+var quiet = trace.Options{Options: loadfile.Options{Warn: func(string) {}}}
+
+func valueColumns(f *trace.File) []int {
+	if f.Table == nil {
+		return nil
+	}
+	return f.Table.ValueColumns()
+}
+
 // read returns all rows of a text as lines, and the error that ends them.
 func read(t *testing.T, text string) (rows []string, err error) {
 	t.Helper()
-	f, err := trace.Open(write(t, "load", text), trace.Options{Warn: func(string) {}})
+	f, err := trace.Open(t.Context(), write(t, "load", text), quiet)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { require.NoError(t, f.Close()) }()
-	for row, err := range f.Rows() {
+	for row, err := range f.Rows(t.Context(), valueColumns(f)...) {
 		if err != nil {
 			return rows, err
 		}
@@ -55,17 +64,19 @@ func TestRecordingsAreRead(t *testing.T) {
 	data := `{"resultType":"matrix","result":[` + series + `]}`
 	want := []string{"10 1", "25.5 NaN", "40 +Inf", "55 1000"}
 	for name, text := range map[string]string{
-		"an answer":            `{"status":"success","data":` + data + `}`,
-		"its data":             data,
-		"its result":           `[` + series + `]`,
-		"with what is unknown": `{"x":[{"y":[1,{"z":null}]}],"status":"success","isPartial":false,"data":` + data + `,"infos":["i"]}`,
-		"spread over lines":    strings.ReplaceAll(`{"status":"success","data":`+data+`}`, ",", " ,\n\t"),
-		"with a mark":          "\xef\xbb\xbf" + data,
-		"CSV":                  "10,1\n25.5,NaN\n40,+Inf\n55,1e3\n",
-		"CSV with names":       "time,load\n10,1\n25.5,NaN\n40,+Inf\n55,1e3\n",
-		"CSV of Windows":       "\xef\xbb\xbftime,load\r\n10,1\r\n25.5,NaN\r\n40,+Inf\r\n55,1e3\r\n",
-		"CSV with comments":    "# a day\n10, 1\n\n25.5, NaN\n40, +Inf\n55, 1e3",
-		"CSV with other times": "1970-01-01T00:00:10Z,1\n1970-01-01T01:00:25.5+01:00,NaN\n40,+Inf\n55,1e3",
+		"an answer":                    `{"status":"success","data":` + data + `}`,
+		"its data":                     data,
+		"its result":                   `[` + series + `]`,
+		"with what is unknown":         `{"x":[{"y":[1,{"z":null}]}],"status":"success","isPartial":false,"data":` + data + `,"infos":["i"]}`,
+		"spread over lines":            strings.ReplaceAll(`{"status":"success","data":`+data+`}`, ",", " ,\n\t"),
+		"with a mark":                  "\xef\xbb\xbf" + data,
+		"UTF-16":                       "\xff\xfe" + strings.Join(strings.Split(data, ""), "\x00") + "\x00",
+		"CSV with a title in brackets": "[Load]\n10,1\n25.5,NaN\n40,+Inf\n55,1e3\n",
+		"CSV":                          "10,1\n25.5,NaN\n40,+Inf\n55,1e3\n",
+		"CSV with names":               "time,load\n10,1\n25.5,NaN\n40,+Inf\n55,1e3\n",
+		"CSV of Windows":               "\xef\xbb\xbftime,load\r\n10,1\r\n25.5,NaN\r\n40,+Inf\r\n55,1e3\r\n",
+		"CSV with comments":            "# a day\n10, 1\n\n25.5, NaN\n40, +Inf\n55, 1e3",
+		"CSV with other times":         "1970-01-01T00:00:10Z,1\n1970-01-01T01:00:25.5+01:00,NaN\n40,+Inf\n55,1e3",
 	} {
 		t.Run(name, func(t *testing.T) {
 			rows, err := read(t, text)
@@ -89,21 +100,12 @@ func TestWhatCannotBeReadIsSaidWithItsPlace(t *testing.T) {
 	for name, tc := range map[string]struct{ text, want string }{
 		"nothing":                 {"", ": is empty"},
 		"binary":                  {"\x7fELF\x00\x01", "is not text"},
-		"one column":              {"10\n20\n", ":1:1: has no comma"},
-		"tabs":                    {"10\t1\n", ":1:1: has no comma"},
-		"semicolons":              {"10;1\n", ":1:1: has no comma"},
 		"a value that is none":    {"10,1\n20,many\n", `:2:4: has the value "many", which is not a number`},
 		"a time that is none":     {"10,1\n2026-13-01,1\n", `:2:1: has the time "2026-13-01"`},
-		"milliseconds":            {"1790000000000,1\n", "has the time 1790000000000, which is not in seconds since 1970"},
-		"another unit later":      {"10,1\n1790000000,1\n", ":2:1: the time 2026-"},
-		"another unit much later": {"10,1\n60480010,1\n", "is 700 days after the one before"},
-		"a time twice":            {"10,1\n10,2\n", ":2:1: the time 1970-01-01T00:00:10Z is not after the one before"},
 		"going back":              {answer(`[{"metric":{},"values":[[20,"1"],[10,"1"]]}]`), ":1:101: the time"},
-		"a field less":            {"10,1,2\n20,1\n", ":2:1: has 2 fields where the first line has 3"},
 		"a quote":                 {"10,1\n20,\"1\n", ":2:7: extraneous or missing"},
 		"a quote without end":     {"10,1\n20,\"" + strings.Repeat("x\n", 1<<20), "is longer than 1 MiB"},
 		"a line without end":      {"10," + long, "is longer than 1 MiB"},
-		"too many columns":        {"10" + strings.Repeat(",1", 100), "has 101 columns"},
 		"a failed query":          {`{"status":"error","errorType":"bad_data","error":"parse error\u0007"}`, `:1:69: is the response to a failed query: parse error\a`},
 		"an instant answer":       {`{"status":"success","data":{"resultType":"vector","result":[]}}`, `a result of type "vector"; use /api/v1/query_range`},
 		"no series":               {answer(`[]`), "has no series"},
@@ -166,9 +168,9 @@ func TestOnlyWhatIsWantedIsRead(t *testing.T) {
 
 func cursor(t *testing.T, text string, step time.Duration) *trace.Cursor {
 	t.Helper()
-	f, err := trace.Open(write(t, "load.csv", text), trace.Options{})
+	f, err := trace.Open(t.Context(), write(t, "load.csv", text), trace.Options{})
 	require.NoError(t, err)
-	c, err := trace.NewCursor(f.Rows(), step)
+	c, err := trace.NewCursor(f.Rows(t.Context(), 1), step)
 	require.NoError(t, err)
 	t.Cleanup(func() {
 		c.Close()
@@ -211,10 +213,10 @@ func TestAValueStandsUntilTheNextOneIsDue(t *testing.T) {
 
 func TestAStepThatIsFoundIsAtMostAnHour(t *testing.T) {
 	assert.Equal(t, time.Hour, cursor(t, "0,1\n3600,1\n7200,1\n", 0).Step())
-	f, err := trace.Open(write(t, "load.csv", "0,1\n31449600,9\n"), trace.Options{})
+	f, err := trace.Open(t.Context(), write(t, "load.csv", "0,1\n31449600,9\n"), trace.Options{})
 	require.NoError(t, err)
 	defer f.Close()
-	_, err = trace.NewCursor(f.Rows(), 0)
+	_, err = trace.NewCursor(f.Rows(t.Context(), 1), 0)
 	require.ErrorContains(t, err, "its values are 8736h0m0s apart; set --step")
 	assert.Equal(t, 24*time.Hour, cursor(t, "0,1\n86400,9\n", 24*time.Hour).Step())
 }
@@ -258,17 +260,16 @@ func FuzzRead(f *testing.F) {
 		f.Add([]byte(seed))
 	}
 	f.Fuzz(func(t *testing.T, text []byte) {
-		file, err := trace.Open(trace.Stdin, trace.Options{Stdin: io.NopCloser(bytes.NewReader(text)), Warn: func(string) {}})
+		file, err := trace.Open(t.Context(), trace.Stdin, trace.Options{Options: quiet.Options, Stdin: bytes.NewReader(text)})
 		if err != nil {
 			return
 		}
 		last, rows := int64(-1), 0
-		for row, err := range file.Rows() {
+		for row, err := range file.Rows(t.Context(), valueColumns(file)...) {
 			if err != nil {
 				break
 			}
 			require.Greater(t, row.At, last)
-			require.NotEmpty(t, row.Cells)
 			last = row.At
 			rows++
 		}
