@@ -1,7 +1,7 @@
 // Command controllers runs the controllers of kube-controller-manager that Deployments
 // need: those of Deployments, ReplicaSets, HorizontalPodAutoscalers, namespaces and
-// ServiceAccounts, and the garbage collector. All have their default settings. It
-// compiles in a fraction of the time of kube-controller-manager.
+// ServiceAccounts, and the garbage collector. All have their default settings, but no
+// limit on their request rate. It compiles in a fraction of the time of kube-controller-manager.
 package main
 
 import (
@@ -49,14 +49,23 @@ const (
 	discoveryPeriod = 30 * time.Second
 )
 
+type options struct {
+	kubeconfig string
+	hpaOnly    bool
+	hpaWorkers int
+}
+
 func main() {
 	// The API server takes the field manager from the name of the program.
 	os.Args[0] = "kube-controller-manager"
-	kubeconfig := flag.String("kubeconfig", "", "the kubeconfig of a user with the rights of kube-controller-manager")
+	var o options
+	flag.StringVar(&o.kubeconfig, "kubeconfig", "", "the kubeconfig of a user with the rights of kube-controller-manager")
+	flag.BoolVar(&o.hpaOnly, "hpa-only", false, "run only the HPA controller")
+	flag.IntVar(&o.hpaWorkers, "concurrent-horizontal-pod-autoscaler-syncs", workers, "the number of HPAs that are evaluated concurrently")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	if err := run(ctx, *kubeconfig); err != nil {
+	if err := run(ctx, o); err != nil {
 		klog.ErrorS(err, "The controllers cannot start")
 		klog.FlushAndExit(klog.ExitFlushTimeout, 1)
 	}
@@ -64,6 +73,7 @@ func main() {
 
 // controllers start with what they share.
 type controllers struct {
+	options
 	// clients are for the ServiceAccounts of the controllers, as in a real cluster.
 	clients   clientbuilder.ControllerClientBuilder
 	informers informers.SharedInformerFactory
@@ -73,8 +83,8 @@ type controllers struct {
 	informersStarted chan struct{}
 }
 
-func run(ctx context.Context, kubeconfig string) error {
-	config, err := clientcmd.BuildConfigFromFlags("", kubeconfig)
+func run(ctx context.Context, o options) error {
+	config, err := clientcmd.BuildConfigFromFlags("", o.kubeconfig)
 	if err != nil {
 		return err
 	}
@@ -88,15 +98,18 @@ func run(ctx context.Context, kubeconfig string) error {
 		return err
 	}
 	c := &controllers{
+		options:          o,
 		clients:          clientbuilder.NewDynamicClientBuilder(rest.AnonymousClientConfig(config), client.CoreV1(), "kube-system"),
 		informers:        informers.NewSharedInformerFactory(client, resync),
 		metadata:         metadatainformer.NewSharedInformerFactory(metadataClient, resync),
 		mapper:           restmapper.NewDeferredDiscoveryRESTMapper(memory.NewMemCacheClient(client.Discovery())),
 		informersStarted: make(chan struct{}),
 	}
-	for _, start := range []func(context.Context) error{
-		c.deployments, c.replicaSets, c.autoscalers, c.namespaces, c.serviceAccounts, c.garbage,
-	} {
+	starts := []func(context.Context) error{c.autoscalers}
+	if !o.hpaOnly {
+		starts = append(starts, c.deployments, c.replicaSets, c.namespaces, c.serviceAccounts, c.garbage)
+	}
+	for _, start := range starts {
 		if err := start(ctx); err != nil {
 			return err
 		}
@@ -154,7 +167,7 @@ func (c *controllers) autoscalers(ctx context.Context) error {
 		c.informers.Autoscaling().V2().HorizontalPodAutoscalers(), c.informers.Core().V1().Pods(),
 		syncPeriod, 5*time.Minute, 0.1, 5*time.Minute, 30*time.Second)
 	go custom_metrics.PeriodicallyInvalidate(available, syncPeriod, ctx.Done())
-	go controller.Run(ctx, workers)
+	go controller.Run(ctx, c.hpaWorkers)
 	return nil
 }
 
