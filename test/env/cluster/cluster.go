@@ -93,7 +93,7 @@ type Cluster struct {
 	lock      *filelock.Lock
 	ports     *Ports
 	processes []*process.Process
-	stopNodes func()
+	nodes     *RunningNodes
 	// ended is closed when a component exits unexpectedly.
 	ended chan struct{}
 	// cause is that component; read it only after ended is closed.
@@ -258,7 +258,7 @@ func (c *Cluster) start(ctx context.Context, options Options) error {
 		if err != nil {
 			return err
 		}
-		c.stopNodes, err = startNodes(ctx, client, *options.Nodes)
+		c.nodes, err = StartNodes(ctx, client, options.Nodes.Count, readyAfter(options.Nodes.ReadyDelay))
 		return err
 	}
 	return nil
@@ -325,9 +325,9 @@ func (c *Cluster) Stop() error {
 
 // stopProcesses stops the processes in reverse order and keeps the files.
 func (c *Cluster) stopProcesses() error {
-	if c.stopNodes != nil {
-		c.stopNodes()
-		c.stopNodes = nil
+	if c.nodes != nil {
+		c.nodes.Stop()
+		c.nodes = nil
 	}
 	var err error
 	for i := len(c.processes) - 1; i >= 0; i-- {

@@ -4,113 +4,171 @@ import (
 	"context"
 	"fmt"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/fields"
+	"k8s.io/apimachinery/pkg/types"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/tools/cache"
 	"k8s.io/client-go/util/workqueue"
 )
 
-// podRetryAfter is when a failed request about a pod is repeated.
-const podRetryAfter = 100 * time.Millisecond
+const (
+	// podRetryAfter is when a failed request about a pod is repeated.
+	podRetryAfter = 100 * time.Millisecond
+	podWorkers    = 4
+)
 
-// podController takes the place of the scheduler and the kubelets: it binds each pod to
-// a node, makes it Ready after the delay, and completes its deletion.
-type podController struct {
-	client kubernetes.Interface
-	nodes  Nodes
-	pods   cache.Store
-	queue  workqueue.TypedDelayingInterface[string]
-	// bound counts scheduled pods, for round-robin placement.
-	bound int
+// PodRuntime decides what the scheduler or a kubelet does next with a pod. It is called
+// concurrently, whenever a pod changes, and must not modify the pod.
+type PodRuntime func(pod *corev1.Pod, now time.Time) PodAction
+
+// PodAction is the next step of a pod. At most one of Bind, Status and Remove is set.
+type PodAction struct {
+	// Bind assigns the pod to a node.
+	Bind bool
+	// Status replaces the pod's status.
+	Status *corev1.PodStatus
+	// Remove completes the pod's deletion.
+	Remove bool
+	// RecheckAfter, if positive, calls the runtime again even if the pod does not change.
+	RecheckAfter time.Duration
 }
 
-// startNodes creates the nodes and runs their pods until stop is called.
-func startNodes(ctx context.Context, client kubernetes.Interface, nodes Nodes) (stop func(), err error) {
-	for i := range nodes.Count {
+// RunningNodes take the place of the scheduler and the kubelets.
+type RunningNodes struct {
+	client  kubernetes.Interface
+	count   int
+	runtime PodRuntime
+	pods    cache.Store
+	queue   workqueue.TypedDelayingInterface[string]
+	// bound counts scheduled pods, for round-robin placement.
+	bound   atomic.Int64
+	cancel  context.CancelFunc
+	running sync.WaitGroup
+}
+
+// StartNodes creates nodes and runs all pods of the cluster on them until Stop is called. The
+// cluster must have been started without Options.Nodes.
+func StartNodes(ctx context.Context, client kubernetes.Interface, count int, runtime PodRuntime) (*RunningNodes, error) {
+	for i := range count {
 		if _, err := client.CoreV1().Nodes().Create(ctx, newNode(i), metav1.CreateOptions{}); err != nil {
 			return nil, err
 		}
 	}
-	c := &podController{client: client, nodes: nodes, queue: workqueue.NewTypedDelayingQueue[string]()}
+	n := &RunningNodes{client: client, count: count, runtime: runtime, queue: workqueue.NewTypedDelayingQueue[string]()}
 	enqueue := func(pod any) {
 		if key, err := cache.MetaNamespaceKeyFunc(pod); err == nil {
-			c.queue.Add(key)
+			n.queue.Add(key)
 		}
 	}
 	var informer cache.Controller
-	c.pods, informer = cache.NewInformerWithOptions(cache.InformerOptions{
+	n.pods, informer = cache.NewInformerWithOptions(cache.InformerOptions{
 		ListerWatcher: cache.NewListWatchFromClient(client.CoreV1().RESTClient(), "pods", metav1.NamespaceAll, fields.Everything()),
 		ObjectType:    &corev1.Pod{},
-		Handler: cache.ResourceEventHandlerFuncs{
-			AddFunc: enqueue,
-			UpdateFunc: func(_, pod any) {
-				if pod.(*corev1.Pod).DeletionTimestamp != nil {
-					enqueue(pod)
-				}
-			},
-		},
+		Handler:       cache.ResourceEventHandlerFuncs{AddFunc: enqueue, UpdateFunc: func(_, pod any) { enqueue(pod) }},
 	})
 	// ctx may end when the cluster is ready.
-	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
-	var running sync.WaitGroup
-	running.Go(func() { informer.RunWithContext(ctx) })
-	running.Go(func() { c.run(ctx) })
-	return func() {
-		cancel()
-		c.queue.ShutDown()
-		running.Wait()
-	}, nil
+	ctx, n.cancel = context.WithCancel(context.WithoutCancel(ctx))
+	n.running.Go(func() { informer.RunWithContext(ctx) })
+	for range podWorkers {
+		n.running.Go(func() { n.run(ctx) })
+	}
+	return n, nil
 }
 
-func (c *podController) run(ctx context.Context) {
+// Stop leaves the pods as they are.
+func (n *RunningNodes) Stop() {
+	n.cancel()
+	n.queue.ShutDown()
+	n.running.Wait()
+}
+
+// Pods returns all pods of the cluster. The caller must not modify them.
+func (n *RunningNodes) Pods() []*corev1.Pod {
+	stored := n.pods.List()
+	pods := make([]*corev1.Pod, len(stored))
+	for i, pod := range stored {
+		pods[i] = pod.(*corev1.Pod)
+	}
+	return pods
+}
+
+func (n *RunningNodes) run(ctx context.Context) {
 	for {
-		key, shutdown := c.queue.Get()
+		key, shutdown := n.queue.Get()
 		if shutdown {
 			return
 		}
-		if pod, exists, _ := c.pods.GetByKey(key); exists {
-			next, err := c.sync(ctx, pod.(*corev1.Pod))
-			if err != nil && !apierrors.IsNotFound(err) && ctx.Err() == nil {
-				next = podRetryAfter
+		if stored, exists, _ := n.pods.GetByKey(key); exists {
+			pod := stored.(*corev1.Pod)
+			action := n.runtime(pod, time.Now())
+			if err := n.apply(ctx, pod, action); err != nil && !apierrors.IsNotFound(err) && ctx.Err() == nil {
+				action.RecheckAfter = podRetryAfter
 				if !apierrors.IsConflict(err) { // The store is behind.
 					utilruntime.HandleErrorWithContext(ctx, err, "Cannot run the pod", "pod", key)
 				}
 			}
-			if next > 0 {
-				c.queue.AddAfter(key, next)
+			if action.RecheckAfter > 0 {
+				n.queue.AddAfter(key, action.RecheckAfter)
 			}
 		}
-		c.queue.Done(key)
+		n.queue.Done(key)
 	}
 }
 
-// sync takes the next step of a pod and returns when another one is due; 0 is never.
-func (c *podController) sync(ctx context.Context, pod *corev1.Pod) (next time.Duration, err error) {
-	pods := c.client.CoreV1().Pods(pod.Namespace)
+func (n *RunningNodes) apply(ctx context.Context, pod *corev1.Pod, action PodAction) error {
+	pods := n.client.CoreV1().Pods(pod.Namespace)
 	switch {
-	case pod.DeletionTimestamp != nil:
+	case action.Remove:
 		options := metav1.NewPreconditionDeleteOptions(string(pod.UID))
 		options.GracePeriodSeconds = new(int64)
-		return 0, pods.Delete(ctx, pod.Name, *options)
-	case pod.Spec.NodeName == "":
-		c.bound++
-		return max(c.nodes.ReadyDelay, time.Millisecond), pods.Bind(ctx, &corev1.Binding{
+		return pods.Delete(ctx, pod.Name, *options)
+	case action.Bind:
+		return pods.Bind(ctx, &corev1.Binding{
 			ObjectMeta: metav1.ObjectMeta{Name: pod.Name, UID: pod.UID},
-			Target:     corev1.ObjectReference{Kind: "Node", Name: nodeName(c.bound % c.nodes.Count)},
+			Target:     corev1.ObjectReference{Kind: "Node", Name: nodeName(int(n.bound.Add(1)) % n.count)},
 		}, metav1.CreateOptions{})
-	case pod.Status.Phase == corev1.PodPending:
+	case action.Status != nil:
+		pod = pod.DeepCopy()
+		pod.Status = *action.Status
+		_, err := pods.UpdateStatus(ctx, pod, metav1.UpdateOptions{})
+		return err
+	}
+	return nil
+}
+
+// readyAfter binds each pod, makes it Ready after the delay, and completes its deletion at once.
+func readyAfter(delay time.Duration) PodRuntime {
+	var mu sync.Mutex
+	readyAt := map[types.UID]time.Time{}
+	return func(pod *corev1.Pod, now time.Time) PodAction {
+		mu.Lock()
+		defer mu.Unlock()
+		switch {
+		case pod.DeletionTimestamp != nil:
+			delete(readyAt, pod.UID)
+			return PodAction{Remove: true}
+		case pod.Spec.NodeName == "":
+			return PodAction{Bind: true}
+		case pod.Status.Phase != corev1.PodPending:
+			return PodAction{}
+		}
+		if _, known := readyAt[pod.UID]; !known {
+			readyAt[pod.UID] = now.Add(delay)
+		}
+		if remaining := readyAt[pod.UID].Sub(now); remaining > 0 {
+			return PodAction{RecheckAfter: remaining}
+		}
 		pod = pod.DeepCopy()
 		setReady(pod)
-		_, err := pods.UpdateStatus(ctx, pod, metav1.UpdateOptions{})
-		return 0, err
+		return PodAction{Status: &pod.Status}
 	}
-	return 0, nil
 }
 
 func setReady(pod *corev1.Pod) {

@@ -1,0 +1,11 @@
+// Package podmodel simulates pods whose usage follows from the load on their service and from how
+// many pods share it. That closes the loop of an autoscaler under test: its decisions change the
+// metrics that it reads next.
+//
+// The pods are real API objects, but no container runs. The model stands in for:
+//
+//	the scheduler and the kubelets                      lifecycle.go
+//	the applications                                    usage.go
+//	metrics-server and an adapter for external metrics  metricsserver.go
+//	cAdvisor and kube-state-metrics                     exporters.go
+package podmodel

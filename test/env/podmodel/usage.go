@@ -1,0 +1,91 @@
+package podmodel
+
+import (
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+)
+
+// containerID identifies one run of a container. A restart resets its counters.
+type containerID struct {
+	pod      types.UID
+	name     string
+	restarts int32
+}
+
+// usage is what a running container uses at one moment.
+type usage struct {
+	id            containerID
+	pod           *corev1.Pod
+	started       time.Time
+	cores, memory float64
+}
+
+// usage returns what the running containers of a service's pods use. The serving pods share the
+// load evenly, and so do the containers of each pod. Load above a CPU limit is lost.
+func (a Application) usage(pods []*corev1.Pod, load float64, now time.Time) []usage {
+	loadPerPod := load / float64(max(1, a.countServing(pods, now)))
+	var all []usage
+	for _, pod := range pods {
+		containers := slices.Concat(pod.Spec.Containers, sidecars(pod))
+		for i, c := range containers {
+			status := statusOf(&pod.Status, c.Name)
+			if status.State.Running == nil {
+				continue
+			}
+			u := usage{id: containerID{pod.UID, c.Name, status.RestartCount}, pod: pod, started: status.State.Running.StartedAt.Time}
+			switch {
+			case a.serving(pod, now):
+				u.cores = loadPerPod / float64(len(containers))
+			case i == 0 && a.starting(pod, now):
+				u.cores = a.StartupCPU
+			}
+			if limit, limited := c.Resources.Limits[corev1.ResourceCPU]; limited {
+				u.cores = min(u.cores, limit.AsApproximateFloat64())
+			}
+			u.memory = a.memoryAt(now.Sub(u.started))
+			all = append(all, u)
+		}
+	}
+	return all
+}
+
+func (a Application) memoryAt(age time.Duration) float64 {
+	if age < a.MemoryRamp {
+		return a.Memory * age.Seconds() / a.MemoryRamp.Seconds()
+	}
+	return a.Memory
+}
+
+func (a Application) starting(pod *corev1.Pod, now time.Time) bool {
+	running := mainStatus(pod, &pod.Status).State.Running
+	return running != nil && now.Sub(running.StartedAt.Time) < a.ReadyAfter
+}
+
+func (a Application) serving(pod *corev1.Pod, now time.Time) bool {
+	fault := faultOf(pod)
+	getsTraffic := pod.DeletionTimestamp == nil && (fault == "" || fault == Unscraped)
+	return getsTraffic && mainStatus(pod, &pod.Status).State.Running != nil && !a.starting(pod, now)
+}
+
+func (a Application) countServing(pods []*corev1.Pod, now time.Time) int {
+	serving := 0
+	for _, pod := range pods {
+		if a.serving(pod, now) {
+			serving++
+		}
+	}
+	return serving
+}
+
+// latencyLead is how long before a pod turns Ready it already lowers the latency. Without it, an
+// autoscaler could read the old latency with the new ready count, or not, depending on the phase
+// of its polls, and two autoscalers could not be compared.
+const latencyLead = 5 * time.Second
+
+// latency is the service's response time in seconds: one second for each core of load per pod.
+func (a Application) latency(pods []*corev1.Pod, load float64, now time.Time) float64 {
+	return load / float64(max(1, a.countServing(pods, now.Add(latencyLead))))
+}
