@@ -21,9 +21,9 @@ type Client struct {
 type endpointClient struct {
 	name string
 	now  func() time.Time
-	// query is the address of the API's instant queries.
-	query *url.URL
-	http  *http.Client
+	// api is the address of the API, up to /api/v1.
+	api  *url.URL
+	http *http.Client
 	// maxBytes is the endpoint's own limit, 0 where it sets none.
 	maxBytes int64
 	// slots is how many queries a sampler may run at once.
@@ -60,7 +60,7 @@ func newEndpointClient(e *Endpoint, now func() time.Time) (*endpointClient, erro
 	return &endpointClient{
 		name:     e.Name,
 		now:      now,
-		query:    base.JoinPath("api/v1/query"),
+		api:      base.JoinPath("api/v1"),
 		maxBytes: e.MaxResponseBytes,
 		slots:    cmp.Or(e.MaxConcurrentQueries, DefaultMaxConcurrentQueries),
 		http: &http.Client{

@@ -76,7 +76,6 @@ const (
 type envelope struct {
 	Status    string          `json:"status"`
 	ErrorType apiv1.ErrorType `json:"errorType"`
-	Error     errorText       `json:"error"`
 	Warnings  []string        `json:"warnings"`
 	// IsPartial is how VictoriaMetrics marks an incomplete result.
 	IsPartial bool `json:"isPartial"`
@@ -84,21 +83,6 @@ type envelope struct {
 		ResultType string          `json:"resultType"`
 		Result     json.RawMessage `json:"result"`
 	} `json:"data"`
-}
-
-// errorText is a string in Prometheus' own responses. The gateways of cloud services send an object
-// with a message.
-type errorText string
-
-// UnmarshalJSON implements json.Unmarshaler. Any other shape has no text.
-func (t *errorText) UnmarshalJSON(raw []byte) error {
-	var object struct {
-		Message string `json:"message"`
-	}
-	if json.Unmarshal(raw, &object.Message) == nil || json.Unmarshal(raw, &object) == nil {
-		*t = errorText(object.Message)
-	}
-	return nil
 }
 
 // series is one element of a vector.
@@ -115,15 +99,14 @@ func decode(code int, body []byte, q *Query, subscribed func(target) bool) (*res
 	err := json.Unmarshal(body, &e)
 	switch {
 	case code/100 != 2, err == nil && e.Status == "error":
-		// A proxy in front of the server explains itself in plain text, or in JSON of its own.
-		return nil, statusError(code, e.ErrorType, cmp.Or(string(e.Error), shorten(string(body[:min(len(body), maxDetail)]), maxDetail)))
+		return nil, statusError(code, e.ErrorType, explanation(body))
 	case err != nil:
 		return nil, malformed("the answer is not the JSON of the Prometheus API")
 	case e.Status != "success":
 		return nil, malformed("the answer has no status of the Prometheus API")
 	}
 	r := &result{}
-	if e.Warnings = slices.DeleteFunc(e.Warnings, promQLInfo.MatchString); len(e.Warnings) > 0 {
+	if e.Warnings = slices.DeleteFunc(e.Warnings, IsRemark); len(e.Warnings) > 0 {
 		// Servers send warnings in no fixed order, and the message must be stable.
 		r.message, r.detail = problemKind(slices.Min(e.Warnings)), detail(strings.Join(e.Warnings, "\n"))
 	} else if e.IsPartial {

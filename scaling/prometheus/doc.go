@@ -7,6 +7,7 @@
 //	sampler.go   this source for package sampler, which decides when queries are sent
 //	request.go   the request to Prometheus; decode.go its response, failure.go its errors
 //	evaluate.go  from a response to a sample: Valid, ScaleUpOnly or Invalid; pods.go for one per pod
+//	range.go     range queries, for the kubectl plugin; narrow.go makes those for one Deployment cheap
 //	promql.go    validation of a MetricProfile's queries; template.go their placeholders
 //
 // Missing data is never a load of 0. A load that may be higher is ScaleUpOnly: it never removes

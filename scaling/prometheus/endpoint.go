@@ -46,11 +46,36 @@ type Endpoint struct {
 	CloudCredentials `yaml:",inline"`
 }
 
+// DefaultEndpoint returns an endpoint with the defaults of Prometheus' HTTP client, and nothing else.
+func DefaultEndpoint() *Endpoint { return &Endpoint{HTTPClientConfig: config.DefaultHTTPClientConfig} }
+
+// SetBasicAuth takes the endpoint's credentials from those of a URL, unless they are nil.
+func (e *Endpoint) SetBasicAuth(user *url.Userinfo) {
+	if user != nil {
+		password, _ := user.Password()
+		e.HTTPClientConfig.BasicAuth = &config.BasicAuth{Username: user.Username(), Password: config.Secret(password)}
+	}
+}
+
+// AddHeader adds a header to each request.
+func (e *Endpoint) AddHeader(name, value string) {
+	if e.HTTPClientConfig.HTTPHeaders == nil {
+		e.HTTPClientConfig.HTTPHeaders = &config.Headers{}
+	}
+	headers := e.HTTPClientConfig.HTTPHeaders
+	if headers.Headers == nil {
+		headers.Headers = map[string]config.Header{}
+	}
+	header := headers.Headers[name]
+	header.Values = append(header.Values, value)
+	headers.Headers[name] = header
+}
+
 // UnmarshalYAML reads an endpoint over the defaults of Prometheus' HTTP client. NewClient
 // validates all endpoints together.
 func (e *Endpoint) UnmarshalYAML(unmarshal func(any) error) error {
 	type plain Endpoint
-	*e = Endpoint{HTTPClientConfig: config.DefaultHTTPClientConfig}
+	*e = *DefaultEndpoint()
 	return unmarshal((*plain)(e))
 }
 

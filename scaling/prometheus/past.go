@@ -18,6 +18,8 @@ const (
 	PastTenant = "(past)"
 	// firstPastWithin spreads the first queries of all AutoScalers when the operator starts.
 	firstPastWithin = 2 * time.Minute
+	// minPastTimeout replaces a profile's timeout, which is meant for one step and not for hundreds.
+	minPastTimeout = 30 * time.Second
 	// pastRetry is the time until a failed query is repeated.
 	pastRetry     = 10 * time.Minute
 	maxPastValues = 1000

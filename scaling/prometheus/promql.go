@@ -48,6 +48,15 @@ const (
 // queries parses PromQL with everything that a server can be configured to accept.
 var queries = parser.NewParser(parser.Options{EnableExperimentalFunctions: true, EnableBinopFillModifiers: true})
 
+const onlyPromQL = "only PromQL is accepted, so if this is MetricsQL, record it with a recording rule and query the recorded series"
+
+// A query that does not parse may be MetricsQL if it has one of its keywords, a step such as [5i] or
+// an "or" between matchers, or if it fails as its additional functions and implicit ranges do.
+var (
+	metricsQLSyntax = regexp.MustCompile(`(?i)\bwith\s*\(|[\s)}\]](default|if|ifnot|limit)\s|\bkeep_metric_names\b|\[[\d.]+i\]|"\s+or\s+\w+\s*[=!]`)
+	metricsQLError  = regexp.MustCompile(`unknown function|expected type range vector|ranges only allowed for vector selectors`)
+)
+
 // CheckQuery returns the errors of a query template: misplaced placeholders, or else the errors
 // of Prometheus' own parser, or else a wrong type of result and selectors beyond the limits.
 func CheckQuery(template string, limits QueryLimits) []error {
@@ -63,6 +72,9 @@ func CheckQuery(template string, limits QueryLimits) []error {
 			text := shorten(strings.ReplaceAll(parseErrors[i].Err.Error(), `\"`, ""), maxExcerpt)
 			rest := posrange.PositionRange{Start: parseErrors[i].PositionRange.Start, End: posrange.Pos(len(c.query))}
 			c.failf("%s, at: %s", text, cmp.Or(c.quote(rest), "the end"))
+		}
+		if metricsQLSyntax.MatchString(c.query) || metricsQLError.MatchString(err.Error()) {
+			c.errs[0] = fmt.Errorf("%w; %s", c.errs[0], onlyPromQL)
 		}
 	case err != nil:
 		c.failf("%w", err)

@@ -28,7 +28,8 @@ type Query struct {
 	// Load, Pods, ArrivalRate and Freshness are PromQL expressions, sent in this order. Only Load
 	// is required. Pods is the number of pods that Load is the average of, see PodCountQuery.
 	Load, Pods, ArrivalRate, Freshness string
-	// Timeout is the deadline of each expression's response. 0 is DefaultTimeout.
+	// Timeout is the deadline of each expression's response. 0 is DefaultTimeout. A query for the past has
+	// at least 30 s.
 	Timeout time.Duration
 	// MaxResponseBytes is the largest response body, 0 and at most the endpoint's limit.
 	MaxResponseBytes int64
@@ -57,7 +58,12 @@ func (l SeriesLabels) single() bool { return l == SeriesLabels{} }
 
 func (q *Query) isPerPod() bool { return q.PodLabel != "" && !q.IsPast() }
 
-func (q *Query) timeout() time.Duration { return cmp.Or(q.Timeout, DefaultTimeout) }
+func (q *Query) timeout() time.Duration {
+	if q.IsPast() {
+		return max(q.Timeout, minPastTimeout)
+	}
+	return cmp.Or(q.Timeout, DefaultTimeout)
+}
 
 // MetricQuery is a query and how one metric of one AutoScaler reads its results.
 type MetricQuery struct {

@@ -31,44 +31,48 @@ func (e *endpointClient) runExpression(ctx context.Context, q *Query, expr strin
 	return r
 }
 
-type response struct {
-	status      int
-	body        []byte
-	clockOffset time.Duration
-	retryAfter  time.Duration
-}
-
-// run sends a query by POST, as queries can be longer than an address, and by GET where a server
-// refuses POST. It sends no evaluation time, so the sample's time shows a cached response.
+// run sends an instant query. It sends no evaluation time, so the sample's time shows a cached response.
 func (e *endpointClient) run(ctx context.Context, q *Query, expr string, subscribed func(target) bool) (*result, error) {
-	form := url.Values{"query": {expr}, "timeout": {q.timeout().String()}}.Encode()
-	limit := e.limit(q)
-	resp, err := e.send(ctx, http.MethodPost, form, limit)
-	if err == nil {
-		switch resp.status {
-		case http.StatusForbidden, http.StatusMethodNotAllowed, http.StatusNotImplemented:
-			resp, err = e.send(ctx, http.MethodGet, form, limit)
-		}
-	}
+	sent := e.now()
+	resp, err := e.send(ctx, "query", url.Values{"query": {expr}, "timeout": {q.timeout().String()}})
 	if err != nil {
 		return nil, err
 	}
-	r, err := decode(resp.status, resp.body, q, subscribed)
+	received := e.now()
+	defer func() { _ = resp.Body.Close() }() // it is only read from
+	body, err := readBody(resp, e.limit(q))
+	if err != nil {
+		return nil, err
+	}
+	r, err := decode(resp.StatusCode, body, q, subscribed)
 	if known, ok := errors.AsType[*queryError](err); ok {
-		known.retryAfter = resp.retryAfter
+		known.retryAfter = sampler.RetryAfter(resp, received)
 	}
 	if err != nil {
 		return nil, err
 	}
-	r.clockOffset = resp.clockOffset
+	r.clockOffset = clockOffset(resp.Header, sent, received)
 	return r, nil
 }
 
-func (e *endpointClient) send(ctx context.Context, method, form string, limit int64) (*response, error) {
-	address, content := e.query.String(), io.Reader(strings.NewReader(form))
-	if method == http.MethodGet {
-		address, content = address+"?"+form, http.NoBody
+// send calls an operation of the API by POST, as queries can be longer than an address, and by GET if
+// the server rejects POST.
+func (e *endpointClient) send(ctx context.Context, operation string, form url.Values) (*http.Response, error) {
+	address := e.api.JoinPath(operation).String()
+	resp, err := e.do(ctx, http.MethodPost, address, strings.NewReader(form.Encode()))
+	if err != nil {
+		return nil, err
 	}
+	switch resp.StatusCode {
+	case http.StatusForbidden, http.StatusMethodNotAllowed, http.StatusNotImplemented:
+		_, _ = readBody(resp, DefaultMaxResponseBytes) // so that the connection can be used again
+		_ = resp.Body.Close()
+		return e.do(ctx, http.MethodGet, address+"?"+form.Encode(), http.NoBody)
+	}
+	return resp, nil
+}
+
+func (e *endpointClient) do(ctx context.Context, method, address string, content io.Reader) (*http.Response, error) {
 	req, err := http.NewRequestWithContext(ctx, method, address, content)
 	if err != nil {
 		return nil, err
@@ -77,26 +81,19 @@ func (e *endpointClient) send(ctx context.Context, method, form string, limit in
 	// The key makes the transport repeat the query on another connection where the
 	// server has just closed this one. A nil value is not sent.
 	req.Header["Idempotency-Key"] = nil
-	sent := e.now()
-	resp, err := e.http.Do(req)
-	if err != nil {
-		return nil, err
-	}
-	received := e.now()
-	defer func() { _ = resp.Body.Close() }() // it is only read from
-	var body []byte
+	return e.http.Do(req)
+}
+
+func readBody(resp *http.Response, limit int64) (body []byte, err error) {
 	size := resp.ContentLength
 	if size <= limit {
 		body, err = io.ReadAll(io.LimitReader(resp.Body, limit+1))
 		size = int64(len(body))
 	}
-	switch {
-	case err != nil:
-		return nil, err
-	case size > limit && resp.StatusCode/100 == 2: // an error is known by its status
-		return nil, &queryError{reason: ReasonResponseTooLarge, message: fmt.Sprintf("the answer is larger than %d bytes", limit)}
+	if err == nil && size > limit && resp.StatusCode/100 == 2 { // an error is known by its status
+		err = &queryError{reason: ReasonResponseTooLarge, message: fmt.Sprintf("the answer is larger than %d bytes", limit)}
 	}
-	return &response{resp.StatusCode, body, clockOffset(resp.Header, sent, received), sampler.RetryAfter(resp, received)}, nil
+	return body, err
 }
 
 // limit returns the size of the largest body: the query's, but never more than the endpoint's.
