@@ -43,9 +43,9 @@ type pod struct {
 	// An unscraped pod has no kubelet or application metrics. An unrequested pod has no resource
 	// requests.
 	unready, unscraped, unrequested bool
-	// nativeSidecar makes the second container an init container that keeps running. With podLevel,
-	// the first one has no requests of its own.
-	nativeSidecar, podLevel bool
+	// nativeSidecar makes the second container an init container that keeps running. With
+	// unrequestedSidecar, it has no requests.
+	nativeSidecar, unrequestedSidecar bool
 }
 
 // series is a promtool input series.
@@ -113,7 +113,7 @@ func (p *pod) series() []series {
 			family, policy = "kube_pod_init_container", `restart_policy="Always", `
 		}
 		all = append(all, series{family + `_info{container="` + container + `", ` + policy + state + `}`, p.constant(1)})
-		if !p.unrequested && (!p.podLevel || container != "app") {
+		if !p.unrequested && (!p.unrequestedSidecar || container != "proxy") {
 			resource := family + `_resource_requests{container="` + container + `", ` + state
 			all = append(all, series{resource + `, resource="cpu", unit="core"}`, p.constant(share)}, series{resource + `, resource="memory", unit="byte"}`, p.constant(share * 1e9)})
 		}
@@ -192,13 +192,9 @@ func TestTheQueriesOfTheMetricProfilesOnRealSeries(t *testing.T) {
 			[]pod{web("a", func(p *pod) { p.nativeSidecar = true }), web("b", func(p *pod) { p.nativeSidecar = true })},
 			map[string]float64{"cpu": 120, "memory": 100, "cpu-cores": 1.32},
 		},
-		"with pod-level requests, and a sidecar that has its own": {
-			[]pod{web("a", func(p *pod) { p.podLevel = true })},
-			map[string]float64{"cpu": none, "memory": none, "cpu-cores": 0.66},
-		},
-		"with one pod that has no requests": {
-			[]pod{web("a", unchanged), web("b", func(p *pod) { p.unrequested = true })},
-			map[string]float64{"cpu": none, "memory": none},
+		"with a sidecar that has no requests": {
+			[]pod{web("a", func(p *pod) { p.unrequestedSidecar = true })},
+			map[string]float64{"cpu": 66, "memory": 55},
 		},
 		"alongside a Deployment that has no requests": {
 			[]pod{web("a", unchanged), web("b", func(p *pod) { p.deployment, p.unrequested = "batch", true })},

@@ -285,7 +285,7 @@ func TestValuesThatCannotBeMeantAreRefused(t *testing.T) {
 		"a matcher with an invalid name":    {"metricProfiles.labelMatchers.a-b=c", "a-b"},
 		"a matcher on the namespace":        {"metricProfiles.labelMatchers.namespace=a", "namespace"},
 		"a placeholder in a matcher":        {"metricProfiles.enabled=true,metricProfiles.labelMatchers.app=$target", "cannot contain a placeholder"},
-		"a matcher that is too long":        {"metricProfiles.enabled=true,metricProfiles.labelMatchers.a=" + strings.Repeat("x", 400), "longer than 4096 bytes"},
+		"a matcher that is too long":        {"metricProfiles.enabled=true,metricProfiles.labelMatchers.a=" + strings.Repeat("x", 1000), "longer than 4096 bytes"},
 		"a password in the clear":           {endpoint + "basic_auth.password=secret", "basic_auth"},
 		"a token in the clear":              {endpoint + "authorization.credentials=secret", "authorization"},
 		"credentials in a URL":              {"config.endpoints[0].name=a,config.endpoints[0].url=http://user:secret@b", "url"},

@@ -11,9 +11,8 @@
 #   - A container with a single sample has no rate yet. -Inf then removes its whole pod.
 #
 # query is the total for the forecast and for replay, and freshness guards it. In a percentage:
-#   - The requests include those of native sidecars.
-#   - A container without a request turns the total into +Inf, which is dropped. This also covers
-#     most pods with pod-level requests, which kube-state-metrics does not export.
+#   - The requests are those of the containers and native sidecars that have one.
+#     kube-state-metrics does not export pod-level requests.
 #   - A starting pod's CPU counts once it has been Ready, or after five minutes, because an
 #     overloaded pod is not Ready either.
 cpu:
@@ -40,15 +39,13 @@ cpu:
   query: |
     100 * sum(
       sum by (pod) (max by (pod, container) (irate(container_cpu_usage_seconds_total{namespace=$namespace, container!="", container!="POD"}[3m])))
-      / clamp_min(sum by (pod) (max by (pod, container) (
+      / sum by (pod) (max by (pod, container) (
         kube_pod_container_resource_requests{namespace=$namespace, resource="cpu"}
-        or kube_pod_container_info{namespace=$namespace} - Inf
-        or kube_pod_init_container_info{namespace=$namespace, restart_policy="Always"} - Inf
         or (
           kube_pod_init_container_resource_requests{namespace=$namespace, resource="cpu"}
           and on (pod, container) kube_pod_init_container_info{namespace=$namespace, restart_policy="Always"}
         )
-      )), 0)
+      ))
       and on (pod) (
         max_over_time(kube_pod_status_ready{namespace=$namespace, condition="true"}[5m]) == 1
         or kube_pod_start_time{namespace=$namespace} < time() - 300
@@ -57,7 +54,7 @@ cpu:
         label_replace(kube_pod_owner{namespace=$namespace, owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
         and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind="Deployment", owner_name=$target}
       )
-    ) < Inf
+    )
   # The share of the running pods that have the metric. A new pod has a minute for its first
   # sample, or every scale-up would lower the share.
   freshness: &cpuFreshness
@@ -118,20 +115,18 @@ memory:
   query: |
     100 * sum(
       sum by (pod) (max by (pod, container) (container_memory_working_set_bytes{namespace=$namespace, container!="", container!="POD"}))
-      / clamp_min(sum by (pod) (max by (pod, container) (
+      / sum by (pod) (max by (pod, container) (
         kube_pod_container_resource_requests{namespace=$namespace, resource="memory"}
-        or kube_pod_container_info{namespace=$namespace} - Inf
-        or kube_pod_init_container_info{namespace=$namespace, restart_policy="Always"} - Inf
         or (
           kube_pod_init_container_resource_requests{namespace=$namespace, resource="memory"}
           and on (pod, container) kube_pod_init_container_info{namespace=$namespace, restart_policy="Always"}
         )
-      )), 0)
+      ))
       and on (pod) (
         label_replace(kube_pod_owner{namespace=$namespace, owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
         and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind="Deployment", owner_name=$target}
       )
-    ) < Inf
+    )
   freshness: &memoryFreshness
     minHealthyShare: "0.9"
     query: |
