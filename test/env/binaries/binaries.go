@@ -35,6 +35,7 @@ const (
 	KubeProxy             Tool = "kube-proxy"
 	CoreDNS               Tool = "coredns"
 	CertManager           Tool = "certmanager"
+	MetricsServer         Tool = "metrics-server"
 	Prometheus            Tool = "prometheus"
 	PrometheusStatic      Tool = "prometheus-static"
 	Promtool              Tool = "promtool"
@@ -79,6 +80,7 @@ var recipes = map[Tool]recipe{
 	KubeProxy:             {"kubernetes", "k8s.io/kubernetes", "k8s.io/kubernetes/cmd/kube-proxy", kubernetesFlags, 1},
 	CoreDNS:               {"coredns", "github.com/coredns/coredns", ".", staticFlags, 1},
 	CertManager:           {"certmanager", "github.com/cert-manager/cert-manager", ".", strippedFlags, 3},
+	MetricsServer:         {"metricsserver", "sigs.k8s.io/metrics-server", "sigs.k8s.io/metrics-server/cmd/metrics-server", strippedFlags, 1},
 	Prometheus:            {"prometheus", "github.com/prometheus/prometheus", "github.com/prometheus/prometheus/cmd/prometheus", prometheusFlags(""), 2},
 	PrometheusStatic:      {"prometheus", "github.com/prometheus/prometheus", "github.com/prometheus/prometheus/cmd/prometheus", prometheusFlags(",enable_kubernetes_sd,netgo,osusergo"), 4},
 	Promtool:              {"prometheus", "github.com/prometheus/prometheus", "github.com/prometheus/prometheus/cmd/promtool", prometheusFlags(""), 1},
