@@ -24,7 +24,7 @@ import (
 func (e *evaluation) conditions() []metav1.Condition {
 	target, bound, metrics := e.targetAvailable(), e.bound(), e.metricsAvailable()
 	able := e.ableToScale(&bound)
-	return []metav1.Condition{
+	all := []metav1.Condition{
 		named(v1alpha1.ConditionReady, e.ready(&target, &bound, &metrics, &able)),
 		named(v1alpha1.ConditionBound, bound),
 		named(v1alpha1.ConditionTargetAvailable, target),
@@ -33,6 +33,10 @@ func (e *evaluation) conditions() []metav1.Condition {
 		named(v1alpha1.ConditionScalingLimited, e.scalingLimited()),
 		named(v1alpha1.ConditionForecastUseful, e.forecastUseful()),
 	}
+	if effective, ok := e.scalingEffective(); ok {
+		all = append(all, named(v1alpha1.ConditionScalingEffective, effective))
+	}
+	return all
 }
 
 func named(name string, c metav1.Condition) metav1.Condition {
@@ -79,10 +83,12 @@ func (e *evaluation) ready(target, bound, metrics, able *metav1.Condition) metav
 		return *target
 	case e.trace == nil:
 		return awaitingSamples
-	case able.Reason == v1alpha1.ReasonForbidden, able.Reason == v1alpha1.ReasonScaleFailed:
+	case wasRejected(e.scaleError):
 		return *able
 	case slices.ContainsFunc(e.samples, needsFix):
 		return isFalse(metrics.Reason, metrics.Message)
+	case able.Reason == v1alpha1.ReasonScaleFailed:
+		return isTrue(able.Reason, able.Message) // it is tried again
 	case e.now.Before(e.readyAt()):
 		return isUnknown(v1alpha1.ReasonScaling, "the replica count was just changed")
 	case !e.decision.Usable():
@@ -91,6 +97,11 @@ func (e *evaluation) ready(target, bound, metrics, able *metav1.Condition) metav
 		return isTrue(v1alpha1.ReasonContended, e.contendedMessage())
 	}
 	return isTrue(v1alpha1.ReasonManaging, "the replica count follows the metrics")
+}
+
+// wasRejected tells a write that the API server does not allow from one that failed on the way.
+func wasRejected(err error) bool {
+	return apierrors.IsForbidden(err) || apierrors.IsInvalid(err) || apierrors.IsBadRequest(err)
 }
 
 // readyAt delays the end of a release's wait after a scale write. Helm 4 rolls the release back if it
@@ -106,7 +117,9 @@ func (e *evaluation) readyAt() time.Time {
 // needsFix reports whether a sample is missing until somebody changes an object.
 func needsFix(s scaling.Sample) bool {
 	switch s.Reason {
-	case v1alpha1.ReasonProfileNotFound, v1alpha1.ReasonProfileForbidden, v1alpha1.ReasonProfileInvalid, v1alpha1.ReasonParametersInvalid:
+	case v1alpha1.ReasonProfileNotFound, v1alpha1.ReasonProfileForbidden, v1alpha1.ReasonProfileInvalid, v1alpha1.ReasonParametersInvalid,
+		v1alpha1.ReasonMetricsAPIDisabled, v1alpha1.ReasonInvalidSelector, v1alpha1.ReasonMissingRequest, v1alpha1.ReasonContainerNotFound,
+		v1alpha1.ReasonInvalidSpec:
 		return true
 	}
 	return false
@@ -207,6 +220,9 @@ func (e *evaluation) metricsAvailable() metav1.Condition {
 	}
 	switch first {
 	case "":
+		if slices.ContainsFunc(e.inputs, func(in metricInput) bool { return in.usesTotal }) {
+			return isTrue(v1alpha1.ReasonPodsForbidden, podsForbiddenMessage+"; until then the profile's total is used, which misjudges rollouts")
+		}
 		return isTrue(v1alpha1.ReasonSamplesValid, strings.Join(notes, "; "))
 	case v1alpha1.ReasonAwaitingSamples:
 		return isUnknown(first, strings.Join(problems, "; "))
@@ -289,8 +305,10 @@ func (e *evaluation) scalingLimited() metav1.Condition {
 var ruleMessages = map[string]string{
 	scaling.RuleAtMinReplicas:            "the demand is below minReplicas, the spec's or that of a schedule in force",
 	scaling.RuleAtMaxReplicas:            "the demand is above maxReplicas, the spec's or that of a schedule in force: the service lacks capacity",
-	scaling.RuleScaleUpStepLimited:       "scaleUpMaxStep and scaleUpRate limit what is added within their periods",
-	scaling.RuleScaleDownStepLimited:     "scaleDownMaxStep limits what is removed within its period",
+	scaling.RuleScaleUpStepLimited:       "scaleUp.policies, or scaleUpMaxStep and scaleUpRate, limit what is added within their periods",
+	scaling.RuleScaleUpDisabled:          "scaleUp.selectPolicy is Disabled",
+	scaling.RuleScaleDownDisabled:        "scaleDown.selectPolicy is Disabled",
+	scaling.RuleScaleDownStepLimited:     "scaleDown.policies, or scaleDownMaxStep, limit what is removed within their periods",
 	scaling.RuleScaleDownStabilized:      "the demand was higher within the scale-down window, or the window is not complete yet",
 	scaling.RuleScaleDownIntervalLimited: "scaleDownMinIntervalSeconds has not passed since the last scale-down",
 	scaling.RuleSomeMetricsInvalid:       "a metric is not valid, so nothing is scaled down",

@@ -129,8 +129,11 @@ func TestConditions(t *testing.T) {
 		"a lost race": {func(e *evaluation) {
 			e.scaleError = staleError("the replica count was changed")
 		}, "True/Managing | True/ClaimHeld | True/TargetFound | True/SamplesValid | False/ScaleConflict"},
-		"a refused write": {func(e *evaluation) {
+		"a write that failed on the server": {func(e *evaluation) {
 			e.scaleError = apierrors.NewInternalError(errors.New("no"))
+		}, "True/ScaleFailed | True/ClaimHeld | True/TargetFound | True/SamplesValid | False/ScaleFailed"},
+		"a rejected write": {func(e *evaluation) {
+			e.scaleError = apierrors.NewBadRequest("no")
 		}, "False/ScaleFailed | True/ClaimHeld | True/TargetFound | True/SamplesValid | False/ScaleFailed"},
 		"another writer": {func(e *evaluation) {
 			e.state.contention = contentionOf(1, noon)

@@ -6,7 +6,8 @@
 //	validate    reconciler.go   the spec, by the validation of admission
 //	findTarget  target.go       the Deployment
 //	ensureClaim claim.go        the ScaleBinding that allows the write
-//	sample      samples.go      the newest samples of the metrics
+//	sample      samples.go      the newest samples of the metrics, from their sources (sources.go)
+//	            pods.go         which pods is a sample about?
 //	decide      reconciler.go   calls scaling.Decide
 //	scale       scale.go        the only write to /scale
 //	            conditions.go   why is an AutoScaler not Ready?

@@ -114,6 +114,8 @@ func isProblem(c *metav1.Condition) bool {
 		return false // asked for
 	case v1alpha1.ReasonManagersUnknown:
 		return true
+	case v1alpha1.ReasonPodsForbidden:
+		return c.Type == v1alpha1.ConditionMetricsAvailable
 	}
 	reasons, known := problems[c.Type]
 	if !known {
@@ -124,7 +126,7 @@ func isProblem(c *metav1.Condition) bool {
 
 // problems are the reasons worth a warning, of the conditions whose False is not always one.
 var problems = map[string][]string{
-	v1alpha1.ConditionForecastUseful: {v1alpha1.ReasonMostlyUnneeded},
+	v1alpha1.ConditionForecastUseful: {v1alpha1.ReasonMostlyUnneeded, v1alpha1.ReasonNoHistory},
 	v1alpha1.ConditionReady:          {v1alpha1.ReasonInvalidSpec},
 	v1alpha1.ConditionAbleToScale: {
 		v1alpha1.ReasonForbidden, v1alpha1.ReasonScaleFailed, v1alpha1.ReasonEvaluationFailed, v1alpha1.ReasonContended,

@@ -87,6 +87,27 @@ func (e *evaluation) describeForecast() *v1alpha1.ForecastStatus {
 	return s
 }
 
+// Why a forecast cannot use a metric.
+const (
+	noHistoryInAPI      = "Kubernetes' metrics APIs keep no history; use a MetricProfile, such as the chart's cpu"
+	noHistoryOfAverage  = "the number of pods in the average is not known; use a MetricProfile with a total, or with an outermost avg over series with the label pod"
+	noHistoryOfPodLevel = "the pods have pod-level requests, which kube-state-metrics does not export; use a MetricProfile with an absolute target, such as the chart's cpu-cores"
+)
+
+// totalMissesRequests reports whether a profile's total is relative to other requests than the pods have.
+func (e *evaluation) totalMissesRequests(metric int) bool {
+	perPod := e.policy.Metrics[metric].PerPod
+	return perPod != nil && perPod.RelativeToRequest && slices.ContainsFunc(e.inputs[metric].pods, func(p scaling.Pod) bool { return p.PodLevel })
+}
+
+func (e *evaluation) noHistoryMessage() string {
+	message := "a forecast needs a metric whose past load is in Prometheus"
+	for i := range e.inputs {
+		message += fmt.Sprintf("; metric %q: %s", e.policy.Metrics[i].Name, e.inputs[i].noHistory)
+	}
+	return message
+}
+
 // forecastUseful: the forecast adds replicas before the load grows.
 func (e *evaluation) forecastUseful() metav1.Condition {
 	failed := slices.IndexFunc(e.past, func(s scaling.Sample) bool { return s.Reason != "" })
@@ -95,6 +116,8 @@ func (e *evaluation) forecastUseful() metav1.Condition {
 		return notEvaluated
 	case failed >= 0:
 		return isUnknown(e.past[failed].Reason, "the load of the last days is not known: "+e.past[failed].Message)
+	case !slices.ContainsFunc(e.inputs, func(in metricInput) bool { return in.noHistory == "" }):
+		return isFalse(v1alpha1.ReasonNoHistory, e.noHistoryMessage())
 	case e.forecast.Days == 0:
 		return isFalse(v1alpha1.ReasonNoDailyPattern, "no replicas are added, because the load does not repeat itself daily or fewer than 3 days are known")
 	case e.forecast.UnneededSince != nil && e.now.Sub(e.forecast.UnneededSince.Time) >= unneededFor:

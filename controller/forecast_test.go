@@ -28,7 +28,7 @@ func forecasting(mode v1alpha1.ForecastMode, past scaling.Sample) *evaluation {
 	e := managing()
 	e.autoScaler.Spec.Forecast = &v1alpha1.Forecast{Mode: mode}
 	e.policy = scaling.Policy{MinReplicas: 2, MaxReplicas: 20, PollInterval: 15 * time.Second, Metrics: []scaling.Metric{{Name: "load", TargetPerReplica: 100}}}
-	e.past = []scaling.Sample{past}
+	e.past, e.inputs = []scaling.Sample{past}, []metricInput{{}}
 	e.target.replicas = 9
 	decideAt(e, noon, 900)
 	return e

@@ -45,7 +45,7 @@ func TestALineHasEverythingThatExplainsADecision(t *testing.T) {
 	e.autoScaler.Generation = 4
 	e.decision.Replicas, e.decision.Rule = 7, scaling.RuleScaleUpStepLimited
 	e.decision.Metrics[0].Limited, e.decision.Metrics[0].Rule = 7, scaling.RuleScaleUpStepLimited
-	e.policy.Metrics[0].Name = "load"
+	e.policy.Metrics[0].Name, e.policy.Metrics[0].TargetPerReplica = "load", 100
 	e.traceAgain()
 	e.scaled = true
 	assert.Equal(t, map[string]any{
@@ -56,7 +56,7 @@ func TestALineHasEverythingThatExplainsADecision(t *testing.T) {
 			"time": noon.UTC().Format(time.RFC3339), "current": 5.0, "minReplicas": 2.0, "maxReplicas": 20.0,
 			"result": 7.0, "rule": "ScaleUpStepLimited",
 			"metrics": []any{map[string]any{
-				"name": "load", "validity": "Valid", "raw": 9.0, "tolerated": 0.0, "bounded": 9.0,
+				"name": "load", "validity": "Valid", "value": "180", "target": "100", "raw": 9.0, "tolerated": 0.0, "bounded": 9.0,
 				"stabilized": 9.0, "limited": 7.0, "rule": "ScaleUpStepLimited",
 			}},
 		},

@@ -15,6 +15,7 @@ import (
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/scaling"
+	"example.com/platform/autoscale-operator/scaling/kubemetrics"
 	"example.com/platform/autoscale-operator/scaling/prometheus"
 	"example.com/platform/autoscale-operator/scaling/spec"
 )
@@ -70,9 +71,16 @@ type Options struct {
 	Managers Managers
 	// Sampler may be set after New, because it calls Wake.
 	Sampler Sampler
-	Events  EventRecorder
-	Limits  v1alpha1.Limits
-	Clock   clock.PassiveClock
+	// KubeMetrics samples Kubernetes' metrics APIs, and may be set after New too. If it is nil, only
+	// MetricProfiles can be used.
+	KubeMetrics SamplerOf[kubemetrics.Query]
+	// MetricsAPIs are the optional ones that the platform has enabled.
+	MetricsAPIs v1alpha1.MetricsAPIs
+	// Pods may be nil, which is like lacking the permission to watch them.
+	Pods   PodSource
+	Events EventRecorder
+	Limits v1alpha1.Limits
+	Clock  clock.PassiveClock
 	// Jitter returns a wait of at least its argument. Nil returns the argument.
 	Jitter func(time.Duration) time.Duration
 }
@@ -100,6 +108,7 @@ type evaluation struct {
 	claim     claim
 	policy    scaling.Policy
 	schedule  spec.Schedule
+	inputs    []metricInput
 	samples   []scaling.Sample
 	past      []scaling.Sample // the past load of each metric
 	// awaiting: a metric has yet to get its first sample.
@@ -161,7 +170,7 @@ func (r *Reconciler) begin(a *v1alpha1.AutoScaler) *evaluation {
 
 func (r *Reconciler) forget(key types.NamespacedName) {
 	r.states.delete(key)
-	r.Sampler.Unsubscribe(subscriber(key))
+	r.unsubscribe(key)
 }
 
 // phase adds facts to an evaluation. It is done where they leave nothing to decide.
@@ -193,7 +202,7 @@ func (r *Reconciler) validate(_ context.Context, e *evaluation) (bool, error) {
 	if e.specError == nil {
 		return false, nil
 	}
-	r.Sampler.Unsubscribe(subscriber(nameOf(e.autoScaler)))
+	r.unsubscribe(nameOf(e.autoScaler))
 	e.requeueAfter = time.Hour // a change of the spec comes earlier
 	return true, nil
 }
@@ -207,6 +216,7 @@ func (r *Reconciler) decide(_ context.Context, e *evaluation) (bool, error) {
 	}
 	e.decision, e.state.memory = scaling.Decide(&e.policy, &o, e.state.memory)
 	e.trace, e.forecast = spec.Trace(&e.policy, e.schedule, &o, &e.decision), e.describeForecast()
+	e.observeEffect()
 	e.simulate()
 	r.Telemetry.observeDecision(e)
 	return false, nil

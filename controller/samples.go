@@ -2,55 +2,49 @@ package controller
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/scaling"
+	"example.com/platform/autoscale-operator/scaling/kubemetrics"
 	"example.com/platform/autoscale-operator/scaling/prometheus"
 	"example.com/platform/autoscale-operator/scaling/spec"
 )
 
-// sample subscribes to the metrics and reads their samples. A metric whose profile cannot be
-// used has an invalid sample and does not stop the others.
+// metricInput is what is known of a metric apart from its sample.
+type metricInput struct {
+	// profile is nil for another source, and if it does not exist.
+	profile *v1alpha1.MetricProfile
+	// pods are the Deployment's, with the request that the metric needs, for a metric of pods.
+	pods    []scaling.Pod
+	request scaling.PodRequest
+	// usesTotal is set if a profile's total stands in for its query per pod, because pods may not be watched.
+	usesTotal bool
+	// noHistory says why a forecast cannot use the metric. It is empty if it can.
+	noHistory string
+}
+
+// sample subscribes to the metrics and reads their samples. A metric that cannot be queried has an
+// invalid sample and does not stop the others.
 func (r *Reconciler) sample(ctx context.Context, e *evaluation) (bool, error) {
 	if e.target.replicas == 0 {
-		r.Sampler.Unsubscribe(subscriber(nameOf(e.autoScaler)))
+		r.unsubscribe(nameOf(e.autoScaler))
 		e.detectContention()
 		return true, nil
 	}
-	metrics := e.autoScaler.Spec.Metrics
-	profiles := make([]*v1alpha1.MetricProfile, len(metrics))
-	all := make([]scaling.Sample, len(metrics))
-	var queries []prometheus.MetricQuery
-	var queried []int // the metric of each query
-	for i := range metrics {
-		var err error
-		if profiles[i], all[i], err = r.profile(ctx, e.autoScaler, metrics[i].MetricProfileRef); err != nil {
-			return true, err
-		}
-		if all[i].Reason != "" {
-			continue // the profile cannot be used
-		}
-		q, err := spec.MetricQuery(e.autoScaler, i, profiles[i])
-		if err != nil {
-			all[i] = queryError(profiles[i], err)
-			continue
-		}
-		for _, q := range append(spec.PastLoadQuery(e.autoScaler, profiles[i], q, e.now), q) {
-			queries, queried = append(queries, q), append(queried, i)
-		}
+	profiles, err := r.findSources(ctx, e)
+	if err != nil {
+		return true, err
 	}
-	var err error
 	if e.policy, e.schedule, err = spec.Policy(e.autoScaler, profiles, e.now); err != nil {
 		return true, err
 	}
 	e.policy.MinReplicas = min(e.policy.MinReplicas, r.Limits.MaxReplicas)
 	e.policy.MaxReplicas = min(e.policy.MaxReplicas, r.Limits.MaxReplicas)
-	samples, newest, ready := r.subscribe(e, queries)
-	e.samples, e.past, e.awaiting = all, make([]scaling.Sample, len(metrics)), !ready
-	for i, s := range samples {
-		e.setSample(queried[i], queries[i].IsPast(), s)
-	}
+	podProblems := r.gatherPods(ctx, e)
+	newest := r.readSamples(e)
+	e.setPodProblems(podProblems)
 	if e.mustWait() {
 		// After a restart the stored status is still true.
 		stored := &e.autoScaler.Status
@@ -59,6 +53,83 @@ func (r *Reconciler) sample(ctx context.Context, e *evaluation) (bool, error) {
 	}
 	r.Telemetry.observeSamples(e, profiles, newest)
 	return false, nil
+}
+
+// findSources returns the profile of each metric, and gives an invalid sample to those whose source
+// cannot be used.
+func (r *Reconciler) findSources(ctx context.Context, e *evaluation) ([]*v1alpha1.MetricProfile, error) {
+	metrics := e.autoScaler.Spec.Metrics
+	profiles := make([]*v1alpha1.MetricProfile, len(metrics))
+	e.inputs, e.samples, e.past = make([]metricInput, len(metrics)), make([]scaling.Sample, len(metrics)), make([]scaling.Sample, len(metrics))
+	for i := range metrics {
+		m, in := &metrics[i], &e.inputs[i]
+		if m.SourceType() == v1alpha1.MetricTypePrometheus {
+			var err error
+			if in.profile, e.samples[i], err = r.profile(ctx, e.autoScaler, m.MetricProfileRef); err != nil {
+				return nil, err
+			}
+		} else {
+			e.samples[i] = r.checkMetricsAPI(m)
+		}
+		profiles[i] = in.profile
+		in.request = spec.PodRequest(m, in.profile)
+	}
+	return profiles, nil
+}
+
+// gatherPods finds the pods for each metric of pods. It returns an invalid sample for each metric whose
+// pods are unknown.
+func (r *Reconciler) gatherPods(ctx context.Context, e *evaluation) map[int]scaling.Sample {
+	problems, needed := map[int]scaling.Sample{}, false
+	for i := range e.inputs {
+		in := &e.inputs[i]
+		if e.policy.Metrics[i].PerPod == nil || e.samples[i].Reason != "" {
+			continue
+		}
+		needed = true
+		var problem scaling.Sample
+		switch in.pods, problem = r.findPods(ctx, e, in.request); {
+		case problem.Reason == v1alpha1.ReasonPodsForbidden && in.profile != nil:
+			in.usesTotal = true
+		case problem.Reason == v1alpha1.ReasonInvalidSelector:
+			e.samples[i] = problem // nothing can be queried
+		case problem.Reason != "":
+			problems[i] = problem
+		}
+	}
+	if !needed {
+		r.releasePods(nameOf(e.autoScaler))
+	}
+	return problems
+}
+
+// setPodProblems replaces the samples that are of no use without the pods. Their queries go on meanwhile,
+// so that the first sample and the first list of pods are awaited together.
+func (e *evaluation) setPodProblems(problems map[int]scaling.Sample) {
+	for i, problem := range problems {
+		e.samples[i] = problem
+		if problem.Reason == v1alpha1.ReasonAwaitingSamples {
+			e.awaiting, e.requeueAfter = true, min(e.requeueAfter, conflictDelay)
+		}
+	}
+}
+
+// readSamples reads the newest sample of each metric that can be queried, and returns when the newest of
+// all arrived. The next evaluation comes with the next sample, or by itself if that is overdue.
+func (r *Reconciler) readSamples(e *evaluation) time.Time {
+	var profiles subscription[prometheus.MetricQuery]
+	var apis subscription[kubemetrics.Query]
+	for i := range e.inputs {
+		switch {
+		case e.samples[i].Reason != "":
+		case e.inputs[i].profile != nil:
+			e.samples[i] = e.addProfileQueries(&profiles, i)
+		default:
+			e.samples[i] = e.addAPIQuery(&apis, i)
+		}
+	}
+	e.requeueAfter = min(e.requeueAfter, e.policy.PollInterval) + max(profiles.timeout, apis.timeout)
+	return slices.MaxFunc([]time.Time{profiles.read(r.Sampler, e), apis.read(r.KubeMetrics, e)}, time.Time.Compare)
 }
 
 // mustWait reports whether a metric is awaited without which nothing can be decided. The others may add
@@ -80,47 +151,36 @@ func (e *evaluation) setSample(metric int, past bool, s scaling.Sample) {
 	switch {
 	case past:
 		e.past[metric] = s
-	case s.Validity != scaling.Invalid:
-		e.samples[metric] = e.withReplicas(metric, s)
-	default:
+	case s.Reason == prometheus.ReasonNoData && e.inputs[metric].pods != nil:
+		e.samples[metric] = e.explainNoData(metric, s)
+	case s.Validity == scaling.Invalid:
 		e.samples[metric] = s
+	case s.Usage != nil:
+		e.samples[metric] = e.measurePods(metric, s)
+	default:
+		e.samples[metric] = e.withReplicas(metric, s)
 	}
 }
 
-// withReplicas adds to a sample the number of replicas that it is an average of, or those missing in it.
+// withReplicas adds to a sample the replicas that are missing in it or, if it does not count its pods,
+// those that it was taken with.
 func (e *evaluation) withReplicas(metric int, s scaling.Sample) scaling.Sample {
 	if s.Replicas > 0 {
 		s.Missing = max(0, e.target.replicas-s.Replicas)
 	} else {
-		s.Replicas = e.replicasAt(metric, &s)
+		s.WithoutPods = true
+		s.Replicas, s.Ready = e.replicasAt(metric, &s)
 	}
 	return s
 }
 
-// replicasAt returns the Deployment's count when the sample of a metric arrived. An old average is not
+// replicasAt returns the Deployment's counts when the sample of a metric arrived. An old average is not
 // one over the replicas that it has added, and neither is the unchanged value of a stale source.
-func (e *evaluation) replicasAt(metric int, s *scaling.Sample) int32 {
+func (e *evaluation) replicasAt(metric int, s *scaling.Sample) (replicas, ready int32) {
 	known := &e.state.sampled[metric]
 	isOld := known.at.Equal(s.At) || s.Validity != scaling.Valid && s.Value == known.value
 	if known.target != e.target.uid || !isOld {
-		known.count, known.value = count{target: e.target.uid, replicas: e.target.replicas, at: s.At}, s.Value
+		known.count, known.ready, known.value = count{target: e.target.uid, replicas: e.target.replicas, at: s.At}, e.target.ready, s.Value
 	}
-	return known.replicas
-}
-
-// subscribe returns the newest samples of the queries. The next evaluation comes with the next
-// sample, or by itself where that is overdue.
-func (r *Reconciler) subscribe(e *evaluation, queries []prometheus.MetricQuery) (samples []scaling.Sample, newest time.Time, ready bool) {
-	id := subscriber(nameOf(e.autoScaler))
-	if len(queries) == 0 {
-		r.Sampler.Unsubscribe(id)
-		return nil, time.Time{}, true
-	}
-	timeout := time.Duration(0)
-	for i := range queries {
-		timeout = max(timeout, queries[i].Timeout)
-	}
-	e.requeueAfter = min(e.requeueAfter, e.policy.PollInterval) + timeout
-	r.Sampler.Subscribe(id, e.policy.PollInterval, queries)
-	return r.Sampler.Samples(id, e.now)
+	return known.replicas, known.ready
 }

@@ -34,7 +34,7 @@ func (e *evaluation) status() *v1alpha1.AutoScalerStatus {
 			s.DesiredReplicas = new(e.state.owned)
 		}
 	case e.specError != nil:
-		s.RecommendedReplicas, s.DesiredReplicas, s.LastDecision = nil, nil, nil
+		s.RecommendedReplicas, s.DesiredReplicas, s.LastDecision, s.Load = nil, nil, nil, ""
 	case e.target.uid != "":
 		e.describeTarget(s)
 	}
@@ -43,12 +43,16 @@ func (e *evaluation) status() *v1alpha1.AutoScalerStatus {
 		if e.decision.Usable() {
 			s.RecommendedReplicas = new(e.decision.Recommended)
 		}
+		s.Load = spec.Load(e.trace)
 		s.Shadow, s.ScaleDownPendingSince = e.describeShadow(), e.pendingSince()
 	}
 	s.Forecast = cmp.Or(e.forecast, s.Forecast)
 	for _, c := range e.conditions() {
 		c.Message, c.ObservedGeneration, c.LastTransitionTime = shortened(c.Message, maxMessage), e.autoScaler.Generation, metav1.NewTime(e.now)
 		meta.SetStatusCondition(&s.Conditions, c)
+	}
+	if _, ok := e.scalingEffective(); !ok {
+		meta.RemoveStatusCondition(&s.Conditions, v1alpha1.ConditionScalingEffective)
 	}
 	if e.autoScaler.ForecastMode() == v1alpha1.ForecastOff {
 		s.Forecast = nil
@@ -135,9 +139,17 @@ func (e *evaluation) worthWriting(next *v1alpha1.AutoScalerStatus) bool {
 	if e.now.Sub(before.LastDecision.Time.Time) < spec.RefreshInterval {
 		return false
 	}
-	sameTime := next.DeepCopy()
-	sameTime.LastDecision.Time = before.LastDecision.Time
-	return next.ScaleDownPendingSince != nil || !apiequality.Semantic.DeepEqual(before, sameTime)
+	return next.ScaleDownPendingSince != nil || !apiequality.Semantic.DeepEqual(withoutDecisionTimes(before), withoutDecisionTimes(next))
+}
+
+// withoutDecisionTimes returns a copy without the times that differ in every decision.
+func withoutDecisionTimes(s *v1alpha1.AutoScalerStatus) *v1alpha1.AutoScalerStatus {
+	s = s.DeepCopy()
+	s.LastDecision.Time = metav1.Time{}
+	for i := range s.LastDecision.Metrics {
+		s.LastDecision.Metrics[i].SampleTime = nil
+	}
+	return s
 }
 
 // withoutLoad returns the new status with the stored values of what only follows the load.
@@ -146,6 +158,7 @@ func (e *evaluation) withoutLoad(next *v1alpha1.AutoScalerStatus) *v1alpha1.Auto
 	if slices.Equal(before.LastDecision.Schedules, steady.LastDecision.Schedules) {
 		steady.LastDecision = before.LastDecision
 	}
+	steady.Load = before.Load
 	steady.Forecast = before.Forecast // its condition changes with it
 	steady.RecommendedReplicas, steady.DesiredReplicas = before.RecommendedReplicas, before.DesiredReplicas
 	if scaled := steady.LastSuccessfulScaleTime; scaled == nil || e.now.Sub(scaled.Time) > spec.RefreshInterval {
@@ -169,6 +182,8 @@ func followsLoad(was, now *metav1.Condition) bool {
 		return false
 	case now.Reason == v1alpha1.ReasonHeldByAnother || now.Reason == v1alpha1.ReasonWaitingForRelease:
 		return *was == *now // the message names the holder
+	case now.Type == v1alpha1.ConditionScalingEffective && now.Status == metav1.ConditionTrue:
+		return true // the end of a problem can wait, so that one that comes and goes causes few writes
 	}
 	return now.Type == v1alpha1.ConditionScalingLimited || was.Status == now.Status && was.Reason == now.Reason
 }

@@ -74,7 +74,7 @@ func (d *Decision) restore(p *Policy, o *Observation, m *Memory) {
 	d.Desired, d.Replicas, d.Rule = p.MinReplicas, o.Current, RuleBelowMinReplicas
 	for i := range p.Metrics {
 		b := &p.Metrics[i].Behavior
-		limited, rule := b.limit(p.MinReplicas, o.Current, o.Now, m)
+		limited, rule := p.limit(b, p.MinReplicas, o.Current, o.Now, m)
 		d.Replicas = max(d.Replicas, limited)
 		d.Recheck = earliest(d.Recheck, b.nextStep(rule, o.Now, m))
 	}

@@ -44,7 +44,7 @@ func (p *Policy) shape(i int, d *Decision, o *Observation, m *Memory) {
 		return
 	}
 	var rule string
-	if t.Limited, rule = b.limit(t.Stabilized, o.Current, o.Now, m); rule != "" {
+	if t.Limited, rule = p.limit(b, t.Stabilized, o.Current, o.Now, m); rule != "" {
 		t.Rule = rule
 		d.Recheck = earliest(d.Recheck, b.nextStep(rule, o.Now, m))
 	}

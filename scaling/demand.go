@@ -8,13 +8,14 @@ const noise = 1e-9
 
 // demand is what one metric asks for, before the windows and the steps.
 func (p *Policy) demand(i int, o *Observation, m *Memory) MetricTrace {
-	metric, sample := &p.Metrics[i], &Sample{Validity: Valid}
-	if metric.Semantics != NoLoad {
-		if i >= len(o.Samples) {
-			return MetricTrace{}
-		}
-		sample = &o.Samples[i]
+	if p.Metrics[i].Semantics == NoLoad {
+		// With the minimum as the demand, the window keeps a schedule's replicas for a while after its end.
+		return MetricTrace{Validity: Valid, Raw: p.MinReplicas, Tolerated: p.MinReplicas, Bounded: p.MinReplicas}
 	}
+	if i >= len(o.Samples) {
+		return MetricTrace{}
+	}
+	metric, sample := &p.Metrics[i], &o.Samples[i]
 	t := MetricTrace{Reason: sample.Reason}
 	if t.Validity = sample.trusted(metric); t.Validity == Invalid {
 		if sample.Validity != Invalid {
@@ -83,7 +84,7 @@ func (m *Metric) needed(s *Sample) float64 {
 		}
 		load *= float64(s.Replicas)
 	case Backlog:
-		load = s.ArrivalRate + load/m.Clearance.Seconds()
+		load = m.backlogRate(s)
 	}
 	needed, missing := load/m.TargetPerReplica, float64(s.Missing)
 	if all := float64(s.Replicas) + missing; missing > 0 && needed < all {
@@ -92,7 +93,25 @@ func (m *Metric) needed(s *Sample) float64 {
 	return needed
 }
 
-// rawDemand is that number in whole replicas, with no rule applied:
+// PerReplica returns the load that each of a number of replicas carries by a usable sample, in the unit
+// of the target.
+func (m *Metric) PerReplica(s *Sample, replicas int32) float64 {
+	switch {
+	case s.Pods != nil:
+		load, _ := s.Pods.Average()
+		return load
+	case m.Semantics == PerReplicaAverage:
+		return s.Value
+	case m.Semantics == Backlog:
+		return m.backlogRate(s) / float64(max(1, replicas))
+	}
+	return s.Value / float64(max(1, replicas))
+}
+
+// backlogRate is how many items must be processed per second to clear a backlog in time.
+func (m *Metric) backlogRate(s *Sample) float64 { return s.ArrivalRate + s.Value/m.Clearance.Seconds() }
+
+// rawDemand is the needed number in whole replicas, with no rule applied:
 //
 //	raw = ceil(needed), between 0 and MaxInt32
 //

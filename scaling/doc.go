@@ -10,8 +10,12 @@
 //
 //	needed_i     = value / target                             Total              demand.go
 //	             = replicas * value / target                  PerReplicaAverage
-//	               plus the missing replicas, up to all of them, where that is fewer
+//	               plus the missing replicas, up to all of them, where that is fewer;
+//	               without pods, only ready replicas count above the target
 //	             = (arrivals + value / clearance) / target    Backlog
+//	             = what the busiest pods prove on the way     a sample of pods   pods.go, podneed.go
+//	               up, and what all pods may need at most
+//	               on the way down
 //	raw_i        = ceil(needed_i)
 //	tolerated_i  = current where needed_i is within           tolerance.go
 //	               (1-ToleranceDown)*current and (1+ToleranceUp)*current,

@@ -110,7 +110,7 @@ func (p *Policy) withForecast(o *Observation, m Memory) (Decision, Memory) {
 		if o.Current == without.Current || w.Down.covers(o.Now, metric.Behavior.DownStabilization) {
 			keep = min(keep, rawDemand(metric.needed(&o.Samples[i])/(1+metric.Behavior.ToleranceUp)))
 		}
-		if limited, rule := metric.Behavior.limit(max(t.Limited, t.Forecast, keep), o.Current, o.Now, &m); limited > d.Replicas {
+		if limited, rule := p.limit(&metric.Behavior, max(t.Limited, t.Forecast, keep), o.Current, o.Now, &m); limited > d.Replicas {
 			d.Desired, d.Replicas, d.Rule = max(d.Desired, t.Forecast, keep), limited, cmp.Or(rule, RuleForecastFloor)
 		}
 	}

@@ -2,7 +2,23 @@ package scaling
 
 import "time"
 
-// limit lets the demand move away from current only as far as the steps and the interval
+// limit applies a behavior to a move. A disabled direction allows only the move that brings the count
+// within its bounds, as in an HPA, so that minReplicas, maxReplicas and schedules keep their meaning.
+func (p *Policy) limit(b *Behavior, stabilized, current int32, now time.Time, m *Memory) (int32, string) {
+	allowed, rule := stabilized, ""
+	switch {
+	case stabilized > current && b.SelectUp == SelectDisabled:
+		allowed, rule = min(stabilized, max(current, p.MinReplicas)), RuleScaleUpDisabled
+	case stabilized < current && b.SelectDown == SelectDisabled:
+		allowed, rule = max(stabilized, min(current, p.MaxReplicas)), RuleScaleDownDisabled
+	}
+	if limited, stepRule := b.step(allowed, current, now, m); stepRule != "" || allowed == stabilized {
+		return limited, stepRule
+	}
+	return allowed, rule
+}
+
+// step lets the demand move away from current only as far as the steps and the interval
 // between scale-downs allow. With start = the replicas at the beginning of a step's period,
 // by the records of successful writes:
 //
@@ -13,17 +29,13 @@ import "time"
 //
 // A step is a number of replicas, or a share of start rounded up. An evaluation that comes
 // early adds none. The result lies between current and the demand. SelectMin uses the smallest
-// change instead of the largest, and SelectDisabled none.
-func (b *Behavior) limit(stabilized, current int32, now time.Time, m *Memory) (int32, string) {
+// change instead of the largest.
+func (b *Behavior) step(stabilized, current int32, now time.Time, m *Memory) (int32, string) {
 	switch {
-	case stabilized > current && b.SelectUp == SelectDisabled:
-		return current, RuleScaleUpDisabled
 	case stabilized > current && len(b.Up) > 0:
 		if ceiling := int64(current) + m.allowance(b.Up, b.SelectUp, +1, current, now); int64(stabilized) > ceiling {
 			return int32(ceiling), RuleScaleUpStepLimited //nolint:gosec // below stabilized, an int32
 		}
-	case stabilized < current && b.SelectDown == SelectDisabled:
-		return current, RuleScaleDownDisabled
 	case stabilized < current && now.Sub(m.LastDown) < b.DownMinInterval:
 		return current, RuleScaleDownIntervalLimited
 	case stabilized < current && len(b.Down) > 0:

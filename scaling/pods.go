@@ -40,13 +40,26 @@ type Pod struct {
 	Name  string
 	Phase PodPhase
 	Ready bool
-	// Started is when a node took the pod on, and ReadyChanged when Ready last changed.
+	// Started is when a node took the pod on, or its creation before that, and
+	// ReadyChanged when Ready last changed.
 	Started, ReadyChanged time.Time
-	// Request is what the measured containers request, in the unit of the usage. It is 0 if one of
-	// them requests nothing.
+	// Request is what the measured containers request, in the unit of the usage. It is 0 if that is
+	// not known.
 	Request float64
+	// PodLevel is set if Request is the pod's own, and not that of its containers.
+	PodLevel bool
 	// NoContainer is set if the pod lacks the container that is measured.
 	NoContainer bool
+}
+
+// PodRequest says which request [Pod.Request] is.
+type PodRequest struct {
+	// Resource is "cpu" or "memory". It is empty for a metric that measures no resource.
+	Resource string
+	// Container limits the request to one container. Empty means the whole pod.
+	Container string
+	// Partial accepts a pod in which only some containers have a request.
+	Partial bool
 }
 
 // PodMetric describes a metric that has a value for each pod.
@@ -58,7 +71,8 @@ type PodMetric struct {
 	Memory bool
 	// Warmup is the time after its start in which a pod's usage may be that of starting up.
 	Warmup time.Duration
-	// MaxAge is the greatest age of a fresh sample.
+	// MaxAge is how long a sample stays fresh after the next one was due, which is one Window later.
+	// Some clusters sample only once a minute.
 	MaxAge time.Duration
 }
 
@@ -166,7 +180,7 @@ func (m *PodMetric) unmeasured(pod *Pod, sample PodSample, sampled bool, now tim
 		return SkipNoRequest
 	case !sampled || !isLoad(sample.Value):
 		return SkipNoSample
-	case now.Sub(sample.At) > m.MaxAge:
+	case now.Sub(sample.At) > m.MaxAge+sample.Window:
 		return SkipStaleSample
 	case young && (!pod.Ready || sample.At.Add(-sample.Window).Before(pod.ReadyChanged)):
 		return SkipWarmingUp

@@ -27,8 +27,8 @@ const (
 	PerReplicaAverage
 	// Backlog is the number of items that wait, beside the rate at which more arrive.
 	Backlog
-	// NoLoad is a metric that needs no sample and asks for no replicas. With it the count follows
-	// the minimum, by the metric's windows and steps.
+	// NoLoad is a metric that needs no sample and asks for the minimum. The count follows
+	// that by the metric's windows and steps.
 	NoLoad
 )
 
@@ -40,7 +40,7 @@ const (
 	SelectMax Select = iota
 	// SelectMin uses the step that allows the smallest change.
 	SelectMin
-	// SelectDisabled allows no change.
+	// SelectDisabled allows no change, except to get within the bounds.
 	SelectDisabled
 )
 

@@ -18,6 +18,8 @@ import (
 	"example.com/platform/autoscale-operator/certs"
 	"example.com/platform/autoscale-operator/cmd/internal/config"
 	"example.com/platform/autoscale-operator/controller"
+	"example.com/platform/autoscale-operator/scaling/kubemetrics"
+	"example.com/platform/autoscale-operator/scaling/kubepods"
 	"example.com/platform/autoscale-operator/scaling/prometheus"
 	"example.com/platform/autoscale-operator/scaling/spec"
 	"example.com/platform/autoscale-operator/webhook"
@@ -109,7 +111,7 @@ func (p *operator) addWebhooks() error {
 	}
 	autoscalers := &webhook.AutoScalerValidator{
 		Cached: p.mgr.GetClient(), Live: p.mgr.GetAPIReader(), Arbiter: p.arbiter, Managers: p.managers,
-		Limits: p.config.Limits, Defaults: p.config.Defaults.Defaults, Rules: platformRules, FieldManager: controller.FieldManager,
+		Limits: p.config.Limits, MetricsAPIs: p.config.MetricsAPIs, Defaults: p.config.Defaults.Defaults, Rules: platformRules, FieldManager: controller.FieldManager,
 		Namespaces: p.options.watchNamespaces,
 	}
 	if p.config.Claims.RequirePermission {
@@ -124,7 +126,9 @@ func (p *operator) addWebhooks() error {
 
 // addReconcilers runs the reconcilers and their metric queries on the leader.
 func (p *operator) addReconcilers(source *prometheus.Client) error {
+	pods := kubepods.New(p.clientset.CoreV1(), clock.RealClock{})
 	autoscalers := controller.New(controller.Options{
+		Pods: pods, MetricsAPIs: p.config.MetricsAPIs,
 		Client: p.mgr.GetClient(), Arbiter: p.arbiter, Managers: p.managers,
 		Events: p.mgr.GetEventRecorder(controller.FieldManager), Limits: p.config.Limits, Clock: clock.RealClock{},
 		Jitter: func(d time.Duration) time.Duration { return wait.Jitter(d, 0.05) },
@@ -136,8 +140,19 @@ func (p *operator) addReconcilers(source *prometheus.Client) error {
 				"metricProfile", q.Profile, "endpoint", q.Endpoint, "namespace", q.Tenant, "query", q.Load, "text", text)
 		},
 	})
-	autoscalers.Sampler = sampler
+	apiSampler, err := kubemetrics.NewSampler(p.mgr.GetConfig(), p.mgr.GetRESTMapper(), kubemetrics.SamplerOptions{
+		Clock: clock.RealClock{}, Jitter: rand.Float64, Wake: autoscalers.Wake, Observe: autoscalers.Telemetry.Queried,
+		Log: func(q *kubemetrics.Query, text string) {
+			ctrl.Log.WithName("kubemetrics").Info("a request has a problem", "request", q.String(), "text", text)
+		},
+	})
+	if err != nil {
+		return err
+	}
+	autoscalers.Sampler, autoscalers.KubeMetrics = sampler, apiSampler
 	return errors.Join(
+		p.mgr.Add(manager.RunnableFunc(apiSampler.Run)),
+		p.mgr.Add(manager.RunnableFunc(pods.Run)),
 		p.mgr.Add(manager.RunnableFunc(sampler.Run)),
 		metrics.Registry.Register(autoscalers.Telemetry),
 		autoscalers.SetupWithManager(p.mgr, p.options.maxConcurrent),

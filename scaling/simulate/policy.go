@@ -28,6 +28,10 @@ type Policy struct {
 	memory scaling.Memory
 	// lastResults has the last successful query of each metric.
 	lastResults []queryResult
+	// withoutPods[i] is set if the operator would not know how many pods metric i is the average of.
+	withoutPods []bool
+	// pods[i] is the storage of metric i's sample of pods, which is used again each time.
+	pods []scaling.PodLoad
 	// past[i] is the load of metric i; nil without a forecast.
 	past      []past
 	lookahead time.Duration
@@ -48,10 +52,24 @@ const policyTTL = 12 * time.Hour
 // NewPolicy takes a valid, defaulted AutoScaler. For metric i, profiles[i] is its profile or nil, and metrics[i]
 // is its index in the recording.
 func NewPolicy(a *v1alpha1.AutoScaler, profiles []*v1alpha1.MetricProfile, metrics []int) *Policy {
+	withoutPods := make([]bool, len(a.Spec.Metrics))
+	for i := range withoutPods {
+		withoutPods[i] = i >= len(profiles) || !countsPods(a, i, profiles[i])
+	}
 	return &Policy{
+		withoutPods: withoutPods, pods: make([]scaling.PodLoad, len(a.Spec.Metrics)),
 		autoscaler: a, profiles: profiles, metrics: metrics, lastResults: make([]queryResult, len(a.Spec.Metrics)),
 		observation: scaling.Observation{Target: target, Samples: make([]scaling.Sample, len(a.Spec.Metrics))},
 	}
+}
+
+// countsPods reports whether the operator would query the number of pods in a metric's average.
+func countsPods(a *v1alpha1.AutoScaler, i int, profile *v1alpha1.MetricProfile) bool {
+	if profile == nil {
+		return false
+	}
+	q, err := spec.MetricQuery(a, i, profile)
+	return err == nil && q.Pods != ""
 }
 
 // Interval is the poll interval.
@@ -65,7 +83,7 @@ func (p *Policy) Decide(at time.Time, current, ready int32, load []Load) (Decisi
 	d, o := &p.decision, &p.observation
 	o.Now, o.Current = at, current
 	for i := range o.Samples {
-		o.Samples[i] = p.sample(i, at, ready, &load[p.metrics[i]])
+		o.Samples[i] = p.sample(i, at, current, ready, &load[p.metrics[i]])
 		if p.past != nil {
 			o.Forecasts[i] = p.past[i].forecast(at, &load[p.metrics[i]], p.lookahead)
 		}
@@ -77,7 +95,7 @@ func (p *Policy) Decide(at time.Time, current, ready int32, load []Load) (Decisi
 	return Decision{
 		Recommended: d.Recommended, Desired: d.Desired, Replicas: d.Replicas, Rule: d.Rule,
 		Min: p.schedule.MinReplicas, Max: p.schedule.MaxReplicas, Schedules: p.schedule.Names,
-		Invalid: p.invalid(len(load)), NoUsableMetric: p.noUsableMetric(),
+		Invalid: p.invalid(len(load)), NoUsableMetric: !d.Usable(),
 	}, nil
 }
 
@@ -92,15 +110,6 @@ func (p *Policy) invalid(metrics int) []string {
 		reasons[metric] = p.decision.Metrics[i].Reason
 	}
 	return reasons
-}
-
-func (p *Policy) noUsableMetric() bool {
-	for i := range p.metrics {
-		if p.decision.Metrics[i].Validity != scaling.Invalid {
-			return false
-		}
-	}
-	return true
 }
 
 // refresh rebuilds the policy if it has expired.
@@ -121,9 +130,9 @@ func (p *Policy) refresh(now time.Time) error {
 }
 
 // sample imitates the sampler: after a failed query it reuses the last result for up to maxAgeSeconds.
-func (p *Policy) sample(i int, at time.Time, ready int32, load *Load) scaling.Sample {
+func (p *Policy) sample(i int, at time.Time, current, ready int32, load *Load) scaling.Sample {
 	if !load.Failed {
-		p.lastResults[i] = queryResult{p.newSample(i, ready, load), at}
+		p.lastResults[i] = queryResult{p.newSample(i, current, ready, load), at}
 		return p.lastResults[i].sample
 	}
 	maxAge := cmp.Or(p.autoscaler.Spec.Metrics[i].MaxAgeSeconds, v1alpha1.DefaultMaxAgeSeconds)
@@ -133,18 +142,29 @@ func (p *Policy) sample(i int, at time.Time, ready int32, load *Load) scaling.Sa
 	return scaling.Sample{Reason: prometheus.ReasonServerError}
 }
 
-func (p *Policy) newSample(i int, ready int32, load *Load) scaling.Sample {
-	profile := p.profiles[i]
-	if load.Absent {
-		if profile == nil || profile.Spec.OnEmpty != v1alpha1.EmptyZero {
-			return scaling.Sample{Reason: prometheus.ReasonNoData}
-		}
-		return scaling.Sample{Validity: scaling.Valid, Replicas: ready}
-	}
+// newSample turns the recorded total into the sample that the metric's source would give.
+func (p *Policy) newSample(i int, current, ready int32, load *Load) scaling.Sample {
 	// Decide validates the value.
 	s := scaling.Sample{Value: load.Value, ArrivalRate: load.Arrivals, Validity: scaling.Valid, Replicas: ready}
-	if p.policy.Metrics[i].Semantics == scaling.PerReplicaAverage && ready > 0 {
-		s.Value = load.Value / float64(ready)
+	if load.Absent {
+		if profile := p.profiles[i]; profile == nil || profile.Spec.OnEmpty != v1alpha1.EmptyZero {
+			return scaling.Sample{Reason: prometheus.ReasonNoData}
+		}
+		s.Value, s.ArrivalRate = 0, 0
+	}
+	switch m := &p.policy.Metrics[i]; {
+	case m.PerPod != nil && ready == 0:
+		return scaling.Sample{Reason: v1alpha1.ReasonNoMeasuredPods}
+	case m.PerPod != nil:
+		// The ready pods share the load. The others have never been Ready, so the pod stage leaves them out.
+		shared := scaling.PodGroup{Count: ready, Load: s.Value / float64(ready), Weight: 1, Ready: true}
+		p.pods[i] = scaling.PodLoad{Replicas: current, Measured: append(p.pods[i].Measured[:0], shared)}
+		s.Pods = &p.pods[i]
+	case m.Semantics == scaling.PerReplicaAverage && ready > 0:
+		s.Value /= float64(ready)
+		if p.withoutPods[i] {
+			s.WithoutPods, s.Replicas, s.Ready = true, current, ready
+		}
 	}
 	return s
 }

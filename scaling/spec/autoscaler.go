@@ -11,7 +11,7 @@ import (
 )
 
 // ValidateAutoScaler returns the errors that the CRD's schema cannot find: replicas above the
-// platform's limit, and times of schedules.
+// platform's limit, names and selectors of metrics, and times of schedules.
 func ValidateAutoScaler(a *v1alpha1.AutoScaler, limits v1alpha1.Limits) field.ErrorList {
 	path := field.NewPath("spec")
 	if a.DecodeError != "" {
@@ -24,6 +24,9 @@ func ValidateAutoScaler(a *v1alpha1.AutoScaler, limits v1alpha1.Limits) field.Er
 		}
 	}
 	limit(path.Child("maxReplicas"), a.Spec.MaxReplicas)
+	for i := range a.Spec.Metrics {
+		errs = append(errs, sourceErrors(path.Child("metrics").Index(i), &a.Spec.Metrics[i])...)
+	}
 	if f := a.Spec.Forecast; f != nil {
 		if _, err := loadZone(f.TimeZone); err != nil {
 			errs = append(errs, field.Invalid(path.Child("forecast", "timeZone"), f.TimeZone, err.Error()))

@@ -28,7 +28,7 @@ func metric(a *v1alpha1.AutoScaler, i int, profile *v1alpha1.MetricProfile) (sca
 		Name:             m.Name,
 		Key:              key(m, profile, limits.UpStabilization, limits.DownStabilization),
 		TargetPerReplica: target,
-		PerPod:           podMetric(a, m, profile),
+		PerPod:           PodMetric(a, m, profile),
 		Behavior:         limits,
 	}
 	switch t := m.SourceTarget(); {
@@ -91,25 +91,25 @@ func targetOf(m *v1alpha1.MetricSpec) (float64, error) {
 	return target, nil
 }
 
-// PodResource returns the resource that a metric measures and the container that it is limited to.
-// The resource is empty for any other metric, and the container for the whole pod. profile may be nil.
-func PodResource(m *v1alpha1.MetricSpec, profile *v1alpha1.MetricProfile) (resource v1alpha1.ResourceName, container string) {
+// PodRequest returns the request that belongs to a metric's usage. profile may be nil.
+func PodRequest(m *v1alpha1.MetricSpec, profile *v1alpha1.MetricProfile) scaling.PodRequest {
 	switch {
 	case m.Resource != nil:
-		return m.Resource.Name, ""
+		return scaling.PodRequest{Resource: string(m.Resource.Name)}
 	case m.ContainerResource != nil:
-		return m.ContainerResource.Name, m.ContainerResource.Container
+		return scaling.PodRequest{Resource: string(m.ContainerResource.Name), Container: m.ContainerResource.Container}
 	case profile != nil && profile.Spec.PerPod != nil:
-		return profile.Spec.PerPod.Resource, ""
+		// A profile's total adds up the requests that exist. A workload that scales on it must go on
+		// scaling when the profile gets a query per pod.
+		return scaling.PodRequest{Resource: string(profile.Spec.PerPod.Resource), Partial: true}
 	}
-	return "", ""
+	return scaling.PodRequest{}
 }
 
-// podMetric returns nil for a metric that has no value per pod.
-func podMetric(a *v1alpha1.AutoScaler, m *v1alpha1.MetricSpec, profile *v1alpha1.MetricProfile) *scaling.PodMetric {
-	resource, _ := PodResource(m, profile)
+// PodMetric returns how a metric is measured on pods, or nil if it has no value per pod. profile may be nil.
+func PodMetric(a *v1alpha1.AutoScaler, m *v1alpha1.MetricSpec, profile *v1alpha1.MetricProfile) *scaling.PodMetric {
 	p := &scaling.PodMetric{
-		Memory: resource == v1alpha1.ResourceMemory,
+		Memory: PodRequest(m, profile).Resource == string(v1alpha1.ResourceMemory),
 		Warmup: seconds(v1alpha1.DefaultPodWarmupSeconds),
 		MaxAge: seconds(cmp.Or(m.MaxAgeSeconds, v1alpha1.DefaultMaxAgeSeconds)),
 	}

@@ -30,15 +30,21 @@ func ValidateMetricProfile(p *v1alpha1.MetricProfile) field.ErrorList {
 	for i := range s.Parameters {
 		errs = append(errs, patternErrors(path.Child("parameters").Index(i), &s.Parameters[i])...)
 	}
-	found := queryErrors(path.Child("query"), s.Query, p)
+	limits := queryLimits(p)
+	found := queryErrors(path.Child("query"), s.Query, limits)
 	queries := s.Query
 	if s.ArrivalRateQuery != "" {
-		found = append(found, queryErrors(path.Child("arrivalRateQuery"), s.ArrivalRateQuery, p)...)
+		found = append(found, queryErrors(path.Child("arrivalRateQuery"), s.ArrivalRateQuery, limits)...)
 		queries += "\n" + s.ArrivalRateQuery
 	}
 	if s.Freshness != nil {
-		found = append(found, queryErrors(path.Child("freshness", "query"), s.Freshness.Query, p)...)
+		found = append(found, queryErrors(path.Child("freshness", "query"), s.Freshness.Query, limits)...)
 		queries += "\n" + s.Freshness.Query
+	}
+	if s.PerPod != nil {
+		limits.PodLabel = podLabel(s.PerPod)
+		found = append(found, queryErrors(path.Child("perPod", "query"), s.PerPod.Query, limits)...)
+		queries += "\n" + s.PerPod.Query
 	}
 	placeholders := placeholder.FindAllString(queries, -1)
 	for i := range s.Parameters {
@@ -69,7 +75,7 @@ func patternErrors(path *field.Path, p *v1alpha1.ProfileParameter) field.ErrorLi
 	return nil
 }
 
-func queryErrors(path *field.Path, query string, p *v1alpha1.MetricProfile) field.ErrorList {
+func queryLimits(p *v1alpha1.MetricProfile) prometheus.QueryLimits {
 	limits := prometheus.QueryLimits{MaxRange: seconds(cmp.Or(p.Spec.MaxRangeSeconds, v1alpha1.DefaultMaxRangeSeconds))}
 	if p.Spec.Series == v1alpha1.SeriesPerTarget {
 		limits.Series = seriesLabels(&p.Spec)
@@ -79,6 +85,10 @@ func queryErrors(path *field.Path, query string, p *v1alpha1.MetricProfile) fiel
 	for i := range p.Spec.Parameters {
 		limits.Parameters = append(limits.Parameters, p.Spec.Parameters[i].Name)
 	}
+	return limits
+}
+
+func queryErrors(path *field.Path, query string, limits prometheus.QueryLimits) field.ErrorList {
 	var errs field.ErrorList
 	for _, err := range prometheus.CheckQuery(query, limits) {
 		// field.Invalid would repeat the whole query for every error.

@@ -67,6 +67,21 @@ func MetricQuery(a *v1alpha1.AutoScaler, i int, profile *v1alpha1.MetricProfile)
 	return q, nil
 }
 
+// PodQuery is like [MetricQuery], for the query per pod of a profile that has one.
+func PodQuery(a *v1alpha1.AutoScaler, i int, profile *v1alpha1.MetricProfile) (prometheus.MetricQuery, error) {
+	perPod := profile.Spec.PerPod
+	// The freshness query describes the total. Which pods lack a sample is seen directly.
+	single := *profile
+	single.Spec.Query, single.Spec.Freshness, single.Spec.OnEmpty = perPod.Query, nil, v1alpha1.EmptyInvalid
+	q, err := MetricQuery(a, i, &single)
+	q.PodLabel, q.PodWindow = podLabel(perPod), seconds(cmp.Or(perPod.WindowSeconds, v1alpha1.DefaultPodWindowSeconds))
+	return q, err
+}
+
+func podLabel(p *v1alpha1.PerPodQuery) string {
+	return cmp.Or(string(p.PodLabel), v1alpha1.DefaultPodLabel)
+}
+
 func seriesLabels(s *v1alpha1.MetricProfileSpec) prometheus.SeriesLabels {
 	labels := prometheus.SeriesLabels{Namespace: v1alpha1.DefaultNamespaceLabel, Target: v1alpha1.DefaultTargetLabel}
 	if s.SeriesLabels != nil {

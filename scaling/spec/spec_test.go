@@ -225,7 +225,8 @@ func TestTraceExplainsEachMetric(t *testing.T) {
 	assert.Equal(t, int32(6), trace.Result)
 	assert.Equal(t, "ScaleUpStepLimited", trace.Rule)
 	assert.Equal(t, []v1alpha1.MetricTrace{
-		{Name: "load", Validity: "Valid", Raw: 9, Tolerated: 9, Bounded: 9, Stabilized: 9, Limited: 6, Rule: "ScaleUpStepLimited"},
-		{Name: "queue", Validity: "Invalid", Reason: "NoData"},
+		{Name: "load", Validity: "Valid", Value: "450", Target: "100", Raw: 9, Tolerated: 9, Bounded: 9, Stabilized: 9, Limited: 6, Rule: "ScaleUpStepLimited"},
+		{Name: "queue", Validity: "Invalid", Reason: "NoData", Target: "10"},
 	}, trace.Metrics)
+	assert.Equal(t, "450/100,<unknown>/10", Load(trace))
 }

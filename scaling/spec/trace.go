@@ -30,6 +30,9 @@ func Trace(p *scaling.Policy, schedule Schedule, o *scaling.Observation, d *scal
 			Raw: m.Raw, Tolerated: m.Tolerated, Bounded: m.Bounded, Stabilized: m.Stabilized, Limited: m.Limited,
 			Forecast: m.Forecast, Rule: m.Rule,
 		})
+		if i < len(o.Samples) {
+			describeSample(&t.Metrics[i], &p.Metrics[i], &o.Samples[i], m.Validity, o.Current)
+		}
 	}
 	return t
 }

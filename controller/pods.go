@@ -1,0 +1,96 @@
+package controller
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+
+	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/scaling"
+	"example.com/platform/autoscale-operator/scaling/kubepods"
+)
+
+const podsForbiddenMessage = "the operator may not list and watch pods in this namespace; add these rights to its role (docs/rbac.md)"
+
+// podSelector returns the Deployment's selector, or an invalid sample if it does not identify pods.
+func (t *target) podSelector() (labels.Selector, scaling.Sample) {
+	selector, err := metav1.LabelSelectorAsSelector(t.selector)
+	if err != nil || t.selector == nil || selector.Empty() {
+		return nil, invalid(v1alpha1.ReasonInvalidSelector, "the Deployment's spec.selector is empty or invalid, so its pods are unknown; give it matchLabels")
+	}
+	return selector, scaling.Sample{}
+}
+
+// findPods returns the Deployment's pods, or an invalid sample that says why they are unknown.
+func (r *Reconciler) findPods(ctx context.Context, e *evaluation, request scaling.PodRequest) ([]scaling.Pod, scaling.Sample) {
+	selector, problem := e.target.podSelector()
+	switch {
+	case selector == nil:
+		return nil, problem
+	case r.Pods == nil:
+		return nil, invalid(v1alpha1.ReasonPodsForbidden, podsForbiddenMessage)
+	}
+	pods, err := r.Pods.Pods(ctx, nameOf(e.autoScaler), kubepods.Query{Selector: selector, Request: request})
+	switch {
+	case errors.Is(err, kubepods.ErrNotSynced):
+		return nil, invalid(v1alpha1.ReasonAwaitingSamples, "the pods are being listed for the first time")
+	case apierrors.IsForbidden(err):
+		return nil, invalid(v1alpha1.ReasonPodsForbidden, podsForbiddenMessage)
+	case err != nil:
+		return nil, invalid(v1alpha1.ReasonPodsUnavailable, "the pods cannot be listed: "+publicMessage(err))
+	}
+	return pods, scaling.Sample{}
+}
+
+// measurePods joins a sample of usage with the pods. Freshness counts from the sample's arrival, because
+// the sampler decides how long a sample may be used after that.
+func (e *evaluation) measurePods(metric int, s scaling.Sample) scaling.Sample {
+	load := e.policy.Metrics[metric].PerPod.Measure(e.inputs[metric].pods, s.Usage, e.target.replicas, s.At)
+	average, measured := load.Average()
+	if measured == 0 {
+		s = e.inputs[metric].whyUnmeasured(load.Skipped)
+	}
+	s.Usage, s.Pods, s.Value = nil, load, average*float64(measured)
+	return s
+}
+
+// explainNoData prefers a mistake in the specs to the source's own guess at why it has no data.
+func (e *evaluation) explainNoData(metric int, s scaling.Sample) scaling.Sample {
+	if unmeasured := e.measurePods(metric, scaling.Sample{Usage: &scaling.Usage{}, At: e.now}); needsFix(unmeasured) {
+		return unmeasured
+	}
+	return s
+}
+
+// whyUnmeasured explains a metric without a measured pod. A mistake in the specs is blamed only if no pod
+// is free of it, because a rollout may be about to correct it.
+func (in *metricInput) whyUnmeasured(skipped []scaling.SkippedPod) scaling.Sample {
+	some := func(reason scaling.SkipReason) bool {
+		return slices.ContainsFunc(skipped, func(p scaling.SkippedPod) bool { return p.Reason == reason })
+	}
+	hasContainer := slices.ContainsFunc(in.pods, func(p scaling.Pod) bool { return !p.NoContainer })
+	hasRequest := slices.ContainsFunc(in.pods, func(p scaling.Pod) bool { return p.Request > 0 })
+	switch {
+	case some(scaling.SkipNoContainer) && !hasContainer:
+		return invalid(v1alpha1.ReasonContainerNotFound, fmt.Sprintf("no pod has a container named %q; correct containerResource.container", in.request.Container))
+	case some(scaling.SkipNoRequest) && !hasRequest:
+		where := "every container, including sidecars"
+		if in.request.Container != "" {
+			where = fmt.Sprintf("container %q", in.request.Container)
+		}
+		return invalid(v1alpha1.ReasonMissingRequest, fmt.Sprintf(
+			"the target is a percentage of the %s request, which the pods lack; set resources.requests.%[1]s for %s, or use an absolute target", in.request.Resource, where))
+	case some(scaling.SkipWarmingUp):
+		return invalid(v1alpha1.ReasonNoMeasuredPods, "the pods are still starting; each counts from its first sample after it became Ready")
+	case some(scaling.SkipStaleSample):
+		return invalid(v1alpha1.ReasonNoMeasuredPods, "the samples of all pods are too old; check the source, or raise maxAgeSeconds if it samples rarely")
+	case some(scaling.SkipNoSample):
+		return invalid(v1alpha1.ReasonNoMeasuredPods, "the source has no sample of any running pod; if the pods are not new, check that it collects them under their names")
+	}
+	return invalid(v1alpha1.ReasonNoMeasuredPods, "no pod of the Deployment is running and has been Ready; see kubectl get pods")
+}

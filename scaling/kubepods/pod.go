@@ -1,0 +1,141 @@
+package kubepods
+
+import (
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+
+	"example.com/platform/autoscale-operator/scaling"
+)
+
+// pod is what is kept of a Pod. It never changes.
+type pod struct {
+	scaling.Pod
+	labels labels.Set
+	// own are the pod-level requests.
+	own requests
+	// containers are those that run for the pod's whole life, including native sidecars.
+	containers []container
+}
+
+type container struct {
+	name string
+	requests
+}
+
+// requests are in cores and bytes. A resource that is not requested is missing.
+type requests struct{ cpu, memory request }
+
+type request struct {
+	amount float64
+	set    bool
+}
+
+// Describe returns a Pod as the pod stage sees it.
+func Describe(p *corev1.Pod, wanted scaling.PodRequest) scaling.Pod {
+	return reduce(p).forStage(wanted)
+}
+
+// GetObjectMeta gives the reflector the key of a reduced pod.
+func (p *pod) GetObjectMeta() metav1.Object { return &metav1.ObjectMeta{Name: p.Name} }
+
+func reduce(from *corev1.Pod) *pod {
+	p := &pod{Pod: scaling.Pod{Name: from.Name, Phase: phaseOf(from), Started: from.CreationTimestamp.Time}, labels: from.Labels}
+	if from.Status.StartTime != nil {
+		p.Started = from.Status.StartTime.Time
+	}
+	for _, c := range from.Status.Conditions {
+		if c.Type == corev1.PodReady {
+			p.Ready, p.ReadyChanged = c.Status == corev1.ConditionTrue, c.LastTransitionTime.Time
+		}
+	}
+	if from.Spec.Resources != nil {
+		p.own = requestsOf(from.Spec.Resources, from.Status.Resources)
+	}
+	for i := range from.Spec.Containers {
+		p.containers = append(p.containers, reduceContainer(&from.Spec.Containers[i], from.Status.ContainerStatuses))
+	}
+	for i := range from.Spec.InitContainers {
+		if c := &from.Spec.InitContainers[i]; c.RestartPolicy != nil && *c.RestartPolicy == corev1.ContainerRestartPolicyAlways {
+			p.containers = append(p.containers, reduceContainer(c, from.Status.InitContainerStatuses))
+		}
+	}
+	return p
+}
+
+func phaseOf(p *corev1.Pod) scaling.PodPhase {
+	switch phase := p.Status.Phase; {
+	case p.DeletionTimestamp != nil, phase == corev1.PodFailed, phase == corev1.PodSucceeded:
+		return scaling.PodTerminating
+	case phase == corev1.PodPending:
+		return scaling.PodPending
+	}
+	return scaling.PodRunning
+}
+
+func reduceContainer(c *corev1.Container, statuses []corev1.ContainerStatus) container {
+	var enacted *corev1.ResourceRequirements
+	if i := slices.IndexFunc(statuses, func(s corev1.ContainerStatus) bool { return s.Name == c.Name }); i >= 0 {
+		enacted = statuses[i].Resources
+	}
+	return container{name: c.Name, requests: requestsOf(&c.Resources, enacted)}
+}
+
+// requestsOf prefers the amounts in the status, because they differ from the spec until an in-place
+// resize is done. enacted may be nil.
+func requestsOf(desired, enacted *corev1.ResourceRequirements) requests {
+	of := func(resource corev1.ResourceName) request {
+		amount, set := desired.Requests[resource]
+		if set && enacted != nil {
+			if actual, ok := enacted.Requests[resource]; ok {
+				amount = actual
+			}
+		}
+		return request{amount: amount.AsApproximateFloat64(), set: set}
+	}
+	return requests{cpu: of(corev1.ResourceCPU), memory: of(corev1.ResourceMemory)}
+}
+
+func (r *requests) of(resource corev1.ResourceName) request {
+	switch resource {
+	case corev1.ResourceCPU:
+		return r.cpu
+	case corev1.ResourceMemory:
+		return r.memory
+	}
+	return request{}
+}
+
+// forStage adds the request of one container, or that of the whole pod: its own if it has one, else the
+// sum of its containers'.
+func (p *pod) forStage(wanted scaling.PodRequest) scaling.Pod {
+	described, resource := p.Pod, corev1.ResourceName(wanted.Resource)
+	switch own := p.own.of(resource); {
+	case wanted.Container != "":
+		i := slices.IndexFunc(p.containers, func(c container) bool { return c.name == wanted.Container })
+		if described.NoContainer = i < 0; i >= 0 {
+			described.Request = p.containers[i].of(resource).amount
+		}
+	case own.set:
+		described.Request, described.PodLevel = own.amount, true
+	default:
+		described.Request = p.containersRequest(resource, wanted.Partial)
+	}
+	return described
+}
+
+// containersRequest is 0 if a container has no request, because its usage would then count against
+// the requests of the others, unless that is accepted.
+func (p *pod) containersRequest(resource corev1.ResourceName, partial bool) float64 {
+	var sum float64
+	for i := range p.containers {
+		r := p.containers[i].of(resource)
+		if !r.set && !partial {
+			return 0
+		}
+		sum += r.amount
+	}
+	return sum
+}

@@ -1,0 +1,233 @@
+package hpa
+
+import (
+	"context"
+	"maps"
+	"math"
+	"math/rand/v2"
+	"os"
+	"reflect"
+	"regexp"
+	"slices"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/labels"
+	corelisters "k8s.io/client-go/listers/core/v1"
+	"k8s.io/client-go/tools/cache"
+	"k8s.io/kubernetes/pkg/controller/podautoscaler"
+	metricsclient "k8s.io/kubernetes/pkg/controller/podautoscaler/metrics"
+
+	"example.com/platform/autoscale-operator/scaling"
+	"example.com/platform/autoscale-operator/scaling/kubepods"
+)
+
+// kind is a kind of difference between the pod stage and the HPA, named as in docs/pods.md.
+type kind struct {
+	name string
+	// cause changes a set of pods so that the difference can occur.
+	cause func(g *generator)
+	// allows reports whether a difference is of this kind if the set has no other cause.
+	allows func(s *podSet, ours, theirs result) bool
+}
+
+// result is a replica count. It is the current one if the metric is unusable.
+type result struct {
+	replicas int32
+	usable   bool
+}
+
+func notFewer(_ *podSet, ours, theirs result) bool { return ours.replicas >= theirs.replicas }
+
+// safer allows a result that is nearer to the current count.
+func safer(s *podSet, ours, theirs result) bool {
+	return ours.replicas >= min(theirs.replicas, s.replicas) && ours.replicas <= max(theirs.replicas, s.replicas)
+}
+
+func eitherWay(*podSet, result, result) bool { return true }
+
+var rounding = kind{name: "Rounding"}
+
+var kinds = []kind{
+	rounding,
+	{"No request", func(g *generator) {
+		g.change(func(p *corev1.Pod) { p.Spec = corev1.PodSpec{Containers: []corev1.Container{{Name: "app"}}} })
+	}, func(_ *podSet, _, theirs result) bool { return !theirs.usable }},
+	{"Old sample", func(g *generator) {
+		g.change(func(p *corev1.Pod) {
+			sample := g.samples[p.Name]
+			sample.Timestamp = g.now.Add(-100 * time.Second)
+			g.samples[p.Name] = sample
+			g.setAge(p, time.Hour, true, 59*time.Minute)
+		})
+	}, eitherWay},
+	{"No longer Ready", func(g *generator) {
+		g.change(func(p *corev1.Pod) { g.setAge(p, time.Hour, false, time.Minute) })
+	}, notFewer},
+	{"Warming up", func(g *generator) {
+		if g.resource == corev1.ResourceCPU {
+			g.change(func(p *corev1.Pod) { g.setAge(p, time.Minute, true, 20*time.Second) })
+		}
+	}, notFewer},
+	{"Memory of starting pods", func(g *generator) {
+		if g.resource == corev1.ResourceMemory {
+			g.change(func(p *corev1.Pod) { g.setAge(p, time.Minute, g.random.IntN(2) == 0, 35*time.Second) })
+		}
+	}, eitherWay},
+	{"Never Ready, no sample", func(g *generator) {
+		g.change(func(p *corev1.Pod) {
+			g.setAge(p, 20*time.Second, false, 20*time.Second)
+			delete(g.samples, p.Name)
+		})
+	}, func(s *podSet, ours, theirs result) bool { return max(ours.replicas, theirs.replicas) <= s.replicas }},
+	{"Surge", func(g *generator) {
+		for range 1 + g.random.Int32N(g.replicas) {
+			g.addOrdinaryPod()
+		}
+	}, func(s *podSet, ours, theirs result) bool {
+		// Surge pods change when replicas are added, but never cause more to be removed.
+		return ours.replicas >= min(theirs.replicas, s.replicas)
+	}},
+	{"Too few pods", func(g *generator) { g.replicas += 1 + g.random.Int32N(10) }, func(s *podSet, ours, theirs result) bool {
+		return ours.replicas == s.replicas && safer(s, ours, theirs) || theirs.replicas == s.replicas && ours.replicas > s.replicas
+	}},
+	{"Different requests", func(g *generator) {
+		g.change(func(p *corev1.Pod) { g.setRequest(p, 2*g.requestMilli) })
+	}, eitherWay},
+	{"Resize in progress", func(g *generator) {
+		g.change(func(p *corev1.Pod) {
+			before := &corev1.ResourceRequirements{Requests: corev1.ResourceList{g.resource: *resource.NewMilliQuantity(g.requestMilli/2, resource.DecimalSI)}}
+			p.Status.Resources, p.Status.ContainerStatuses = before, []corev1.ContainerStatus{{Name: "app", Resources: before}}
+		})
+	}, eitherWay},
+}
+
+func TestPodStage(t *testing.T) {
+	t.Run("differs from the HPA's ReplicaCalculator only in the documented kinds", func(t *testing.T) {
+		const sets = 10_000
+		random, now := rand.New(rand.NewPCG(25, 4)), time.Now()
+		differences, ordinary := map[string]int{}, 0
+		for n := range sets {
+			s := generatePodSet(random, now)
+			ours, theirs := s.podStage(0), s.calculator(t)
+			if len(s.traits) == 0 {
+				ordinary++
+			}
+			switch {
+			case ours.replicas == theirs.replicas:
+			case s.isRounding(ours, theirs):
+				differences[rounding.name]++
+			case len(s.traits) == 1 && s.traits[0].allows(s, ours, theirs), len(s.traits) == 1 && s.traits[0].allows(s, s.podStage(1), theirs):
+				differences[s.traits[0].name]++
+			case len(s.traits) < 2:
+				t.Errorf("set %d with %d replicas, %s and causes %v: the pod stage gives %+v, the HPA %+v", n, s.replicas, s.resource, names(s.traits), ours, theirs)
+			}
+		}
+		t.Logf("%d sets had no cause for a difference; differences with one cause: %v", ordinary, differences)
+		if ordinary < sets/3 {
+			t.Errorf("only %d sets had to agree", ordinary)
+		}
+		if seen, listed := slices.Sorted(maps.Keys(differences)), documentedKinds(t); !slices.Equal(seen, listed) {
+			t.Errorf("the differences are %q, but docs/pods.md lists %q", seen, listed)
+		}
+	})
+}
+
+func names(of []kind) []string {
+	var all []string
+	for _, k := range of {
+		all = append(all, k.name)
+	}
+	return all
+}
+
+func documentedKinds(t *testing.T) []string {
+	t.Helper()
+	page, err := os.ReadFile("../../../docs/pods.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var listed []string
+	for _, row := range regexp.MustCompile(`(?m)^\| \*\*(.+?)\*\* \|`).FindAllSubmatch(page, -1) {
+		listed = append(listed, string(row[1]))
+	}
+	return slices.Sorted(slices.Values(listed))
+}
+
+// isRounding reports whether the HPA's result is ours for a utilization of up to one point less.
+func (s *podSet) isRounding(ours, theirs result) bool {
+	return ours.usable && theirs.usable && theirs.replicas < ours.replicas && theirs.replicas >= s.podStage(1).replicas
+}
+
+// podStage is the count after the tolerance, with the load lowered by some units of the target's last digit.
+func (s *podSet) podStage(lowered float64) result {
+	measure := &scaling.PodMetric{RelativeToRequest: s.utilization > 0, Memory: s.resource == corev1.ResourceMemory, Warmup: 5 * time.Minute, MaxAge: time.Minute}
+	usage := &scaling.Usage{Pods: map[string]scaling.PodSample{}}
+	for name, sample := range s.samples {
+		usage.Pods[name] = scaling.PodSample{Value: float64(sample.Value) / 1000, At: sample.Timestamp, Window: sample.Window}
+	}
+	var pods []scaling.Pod
+	for _, p := range s.pods {
+		pods = append(pods, kubepods.Describe(p, scaling.PodRequest{Resource: string(s.resource)}))
+	}
+	target, unit := float64(s.utilization), 1.0
+	if s.utilization == 0 {
+		target, unit = float64(s.averageMilli)/1000, 0.001
+	}
+	load := measure.Measure(pods, usage, s.replicas, s.now)
+	if _, measured := load.Average(); measured > 0 {
+		// The HPA truncates the average of all pods, including those that it assumes a usage for.
+		for i := range load.Measured {
+			load.Measured[i].Load = max(0, load.Measured[i].Load-lowered*unit*float64(len(pods))/float64(measured))
+		}
+	}
+	policy := &scaling.Policy{MinReplicas: 1, MaxReplicas: math.MaxInt32, PollInterval: period, Metrics: []scaling.Metric{{
+		TargetPerReplica: target, PerPod: measure, Behavior: scaling.Behavior{ToleranceUp: 0.1, ToleranceDown: 0.1},
+	}}}
+	o := &scaling.Observation{Now: s.now, Current: s.replicas, Samples: []scaling.Sample{{Validity: scaling.Valid, Pods: load}}}
+	d, _ := scaling.Decide(policy, o, scaling.Memory{})
+	return result{replicas: d.Replicas, usable: d.Usable()}
+}
+
+// fixedSamples serves the samples of a set. The calculator calls no other method for a resource.
+type fixedSamples struct {
+	metricsclient.MetricsClient
+	samples metricsclient.PodMetricsInfo
+}
+
+func (f fixedSamples) GetResourceMetric(context.Context, corev1.ResourceName, string, labels.Selector, string) (metricsclient.PodMetricsInfo, time.Time, error) {
+	return maps.Clone(f.samples), time.Time{}, nil
+}
+
+func (s *podSet) calculator(t *testing.T) result {
+	t.Helper()
+	indexer := cache.NewIndexer(cache.MetaNamespaceKeyFunc, cache.Indexers{cache.NamespaceIndex: cache.MetaNamespaceIndexFunc})
+	for _, p := range s.pods {
+		if err := indexer.Add(p); err != nil {
+			t.Fatal(err)
+		}
+	}
+	calculator := podautoscaler.NewReplicaCalculator(fixedSamples{samples: s.samples}, corelisters.NewPodLister(indexer), 5*time.Minute, 30*time.Second)
+	var replicas int32
+	var err error
+	if s.utilization > 0 {
+		replicas, _, _, _, err = calculator.GetResourceReplicas(t.Context(), s.replicas, s.utilization, s.resource, defaultTolerances(), "default", labels.Everything(), "")
+	} else {
+		replicas, _, _, err = calculator.GetRawResourceReplicas(t.Context(), s.replicas, s.averageMilli, s.resource, defaultTolerances(), "default", labels.Everything(), "")
+	}
+	if err != nil {
+		return result{replicas: s.replicas}
+	}
+	return result{replicas: max(1, replicas), usable: true}
+}
+
+// defaultTolerances returns the HPA's. Kubernetes exports the type, but neither its fields nor a constructor.
+func defaultTolerances() podautoscaler.Tolerances {
+	var tolerances podautoscaler.Tolerances
+	for _, field := range reflect.ValueOf(&tolerances).Elem().Fields() {
+		reflect.NewAt(field.Type(), field.Addr().UnsafePointer()).Elem().SetFloat(0.1)
+	}
+	return tolerances
+}
