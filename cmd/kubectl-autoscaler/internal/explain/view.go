@@ -32,6 +32,8 @@ type View struct {
 	// Deployment is nil if the target does not exist or cannot be read.
 	Deployment *Deployment `json:"deployment,omitempty"`
 	Binding    *Binding    `json:"binding,omitempty"`
+	// Sources has an entry for each metric of the spec.
+	Sources []Source `json:"sources,omitempty"`
 	// Decision is the last decision in the status.
 	Decision   *v1alpha1.DecisionTrace  `json:"lastDecision,omitempty"`
 	Shadow     *v1alpha1.Shadow         `json:"shadow,omitempty"`
@@ -107,7 +109,9 @@ func (g *gatherer) view(ctx context.Context, namespace, name string, now time.Ti
 	}
 	g.addDeployment(ctx, v)
 	g.addBinding(ctx, v, a)
-	g.addProjection(ctx, v, a, now)
+	profiles, unreadable := g.profiles(ctx, a)
+	v.Sources = sourcesOf(a, profiles)
+	v.addProjection(a, profiles, unreadable, now)
 	return v, ctx.Err()
 }
 
@@ -186,18 +190,18 @@ func (g *gatherer) addBinding(ctx context.Context, v *View, a *v1alpha1.AutoScal
 	}
 }
 
-// addProjection sets v.Next or v.NextUnknown.
-func (g *gatherer) addProjection(ctx context.Context, v *View, a *v1alpha1.AutoScaler, now time.Time) {
+// addProjection sets v.Next or v.NextUnknown. unreadable is why a profile is missing, if one is.
+func (v *View) addProjection(a *v1alpha1.AutoScaler, profiles []*v1alpha1.MetricProfile, unreadable string, now time.Time) {
 	if a.Status.LastDecision == nil {
 		v.NextUnknown = "nothing has been decided yet"
 		return
 	}
-	profiles, unknown := g.profiles(ctx, a)
-	if unknown != "" {
-		v.NextUnknown = unknown
+	if unreadable != "" {
+		v.NextUnknown = unreadable
 		return
 	}
-	if len(profiles) != len(a.Status.LastDecision.Metrics) {
+	// Schedules alone are traced as one metric.
+	if max(1, len(profiles)) != len(a.Status.LastDecision.Metrics) {
 		v.NextUnknown = "the metrics have changed since the last decision"
 		return
 	}
@@ -209,18 +213,23 @@ func (g *gatherer) addProjection(ctx context.Context, v *View, a *v1alpha1.AutoS
 	v.Next = append(v.Next, moves...)
 }
 
-// profiles returns each metric's profile, or the reason why one cannot be read.
+// profiles returns each metric's profile, or nil, and the reason why the first one cannot be read.
 func (g *gatherer) profiles(ctx context.Context, a *v1alpha1.AutoScaler) (profiles []*v1alpha1.MetricProfile, unknown string) {
+	profiles = make([]*v1alpha1.MetricProfile, len(a.Spec.Metrics))
 	for i := range a.Spec.Metrics {
 		name := a.Spec.Metrics[i].MetricProfileRef
+		if name == "" {
+			continue
+		}
 		p := &v1alpha1.MetricProfile{}
 		switch err := g.reader.Get(ctx, client.ObjectKey{Name: name}, p); {
 		case apierrors.IsForbidden(err):
-			return nil, fmt.Sprintf("you may not read MetricProfile %s (kubectl get metricprofile %s)", name, name)
+			unknown = cmp.Or(unknown, fmt.Sprintf("you may not read MetricProfile %s (kubectl get metricprofile %s)", name, name))
 		case err != nil:
-			return nil, fmt.Sprintf("MetricProfile %s: %s", name, err)
+			unknown = cmp.Or(unknown, fmt.Sprintf("MetricProfile %s: %s", name, err))
+		default:
+			profiles[i] = p
 		}
-		profiles = append(profiles, p)
 	}
-	return profiles, ""
+	return profiles, unknown
 }

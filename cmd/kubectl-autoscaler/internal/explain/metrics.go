@@ -1,0 +1,123 @@
+package explain
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
+	"example.com/platform/autoscale-operator/scaling"
+	"example.com/platform/autoscale-operator/scaling/spec"
+)
+
+// Source is where the samples of a metric come from.
+type Source struct {
+	Metric      string `json:"metric"`
+	Description string `json:"description"`
+	// Query is the PromQL as the operator sends it. It is empty for other sources, and if the
+	// MetricProfile cannot be read.
+	Query string `json:"query,omitempty"`
+}
+
+// sourcesOf describes each metric's source. profiles[i] is nil if it is not known.
+func sourcesOf(a *v1alpha1.AutoScaler, profiles []*v1alpha1.MetricProfile) []Source {
+	available := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionMetricsAvailable)
+	seesPods := available == nil || available.Reason != v1alpha1.ReasonPodsForbidden
+	sources := make([]Source, len(a.Spec.Metrics))
+	for i := range a.Spec.Metrics {
+		m := &a.Spec.Metrics[i]
+		sources[i] = Source{Metric: m.Name, Description: describeSource(m)}
+		if profiles[i] == nil {
+			continue
+		}
+		render := spec.MetricQuery
+		if profiles[i].Spec.PerPod != nil && seesPods {
+			render = spec.PodQuery
+		}
+		// The condition MetricsAvailable tells why a query cannot be rendered.
+		if q, err := render(a, i, profiles[i]); err == nil {
+			sources[i].Query = strings.TrimSpace(q.Load)
+		}
+	}
+	return sources
+}
+
+func describeSource(m *v1alpha1.MetricSpec) string {
+	named := func(id *v1alpha1.MetricIdentifier) string {
+		if id.Selector == nil {
+			return id.Name
+		}
+		return id.Name + "{" + metav1.FormatLabelSelector(id.Selector) + "}"
+	}
+	switch {
+	case m.Resource != nil:
+		return fmt.Sprintf("%s of each pod, from metrics.k8s.io", m.Resource.Name)
+	case m.ContainerResource != nil:
+		return fmt.Sprintf("%s of container %s, from metrics.k8s.io", m.ContainerResource.Name, m.ContainerResource.Container)
+	case m.Pods != nil:
+		return named(&m.Pods.Metric) + " of each pod, from custom.metrics.k8s.io"
+	case m.Object != nil:
+		return fmt.Sprintf("%s of %s %s, from custom.metrics.k8s.io", named(&m.Object.Metric), m.Object.DescribedObject.Kind, m.Object.DescribedObject.Name)
+	case m.External != nil:
+		return named(&m.External.Metric) + ", from external.metrics.k8s.io"
+	}
+	return "MetricProfile " + m.MetricProfileRef
+}
+
+// printMetrics shows what each metric measured at the last decision.
+func (v *View) printMetrics(w io.Writer, now time.Time) {
+	for _, source := range v.Sources {
+		fmt.Fprintf(w, "\nMetric      %s: %s\n", cli.Escape(source.Metric), cli.Escape(source.Description))
+		if d := v.Decision; d != nil {
+			if i := slices.IndexFunc(d.Metrics, func(m v1alpha1.MetricTrace) bool { return m.Name == source.Metric }); i >= 0 {
+				printSample(w, &d.Metrics[i], now)
+			}
+		}
+		label := "Query"
+		for line := range strings.Lines(source.Query) {
+			fmt.Fprintf(w, "  %-10s%s\n", label, cli.Escape(strings.TrimRight(line, "\r\n")))
+			label = ""
+		}
+	}
+}
+
+func printSample(w io.Writer, m *v1alpha1.MetricTrace, now time.Time) {
+	if m.Target != "" {
+		fmt.Fprintf(w, "  Load      %s, target %s", cli.Escape(cmp.Or(m.Value, "unknown")), cli.Escape(m.Target))
+		if m.SampleTime != nil {
+			fmt.Fprintf(w, ", sampled %s ago", duration.HumanDuration(now.Sub(m.SampleTime.Time)))
+		}
+		fmt.Fprintln(w)
+	}
+	if m.Pods == nil {
+		return
+	}
+	fmt.Fprintf(w, "  Pods      %d measured\n", m.Pods.Measured)
+	for _, skipped := range m.Pods.Skipped {
+		names := strings.Join(skipped.Names, ", ")
+		if more := int(skipped.Count) - len(skipped.Names); more > 0 {
+			names += fmt.Sprintf(" and %d more", more)
+		}
+		why := cmp.Or(skipReasons[scaling.SkipReason(skipped.Reason)], skipped.Reason)
+		fmt.Fprintf(w, "            %d %s: %s\n", skipped.Count, cli.Escape(why), cli.Escape(names))
+	}
+}
+
+var skipReasons = map[scaling.SkipReason]string{
+	scaling.SkipTerminating: "left out, terminating",
+	scaling.SkipPending:     "left out, Pending",
+	scaling.SkipNeverReady:  "left out, not Ready yet",
+	scaling.SkipNoContainer: "not measured, without the container",
+	scaling.SkipNoRequest:   "not measured, without a request",
+	scaling.SkipNoSample:    "not measured, without a sample",
+	scaling.SkipStaleSample: "not measured, sample too old",
+	scaling.SkipWarmingUp:   "not measured, warming up",
+}
