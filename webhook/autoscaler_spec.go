@@ -15,10 +15,17 @@ import (
 	"example.com/platform/autoscale-operator/webhook/rules"
 )
 
-// validateSpec returns the errors in the spec itself and in its use of MetricProfiles.
+// validateSpec returns the errors in the spec itself and in its use of MetricProfiles and metrics APIs.
 func (v *AutoScalerValidator) validateSpec(ctx context.Context, a *v1alpha1.AutoScaler) (field.ErrorList, error) {
 	errs := spec.ValidateAutoScaler(a, v.Limits)
 	for i := range a.Spec.Metrics {
+		source := a.Spec.Metrics[i].SourceType()
+		if key := v.MetricsAPIs.MissingFor(source); key != "" {
+			errs = append(errs, field.Forbidden(field.NewPath("spec", "metrics").Index(i).Child("type"), spec.DisabledMessage(source, key)))
+		}
+		if source != v1alpha1.MetricTypePrometheus {
+			continue
+		}
 		more, err := v.validateProfile(ctx, a, i)
 		if err != nil {
 			return nil, err

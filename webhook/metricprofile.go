@@ -21,6 +21,7 @@ import (
 const (
 	warnUsersLost       = "spec: %d AutoScaler(s) can no longer use this profile and are not scaled down: %s"
 	warnUnknownEndpoint = "spec.endpoint: the operator for %s has no endpoint %q; AutoScalers there are not scaled by this profile"
+	warnBudget          = "spec.budget: is deprecated and has no effect; limit the load with the endpoint's maxConcurrentQueries in the operator's configuration"
 	warnEmptyZero       = "spec.onEmpty: with Zero, a service whose series are lost is scaled down as if it were idle; set freshness to prevent that"
 )
 
@@ -56,6 +57,7 @@ func (v *MetricProfileValidator) ValidateUpdate(ctx context.Context, old, p *v1a
 	for path, changed := range map[string]bool{
 		"spec.query":            old.Spec.Query != p.Spec.Query,
 		"spec.arrivalRateQuery": old.Spec.ArrivalRateQuery != p.Spec.ArrivalRateQuery,
+		"spec.perPod.query":     !apiequality.Semantic.DeepEqual(old.Spec.PerPod, p.Spec.PerPod),
 		"spec.freshness.query":  freshnessQuery(old) != freshnessQuery(p),
 	} {
 		known = slices.DeleteFunc(known, func(err *field.Error) bool { return changed && err.Field == path })
@@ -93,6 +95,9 @@ func (v *MetricProfileValidator) warnings(p *v1alpha1.MetricProfile) (warnings a
 	}
 	if p.Spec.OnEmpty == v1alpha1.EmptyZero && p.Spec.Freshness == nil {
 		warnings = append(warnings, warnEmptyZero)
+	}
+	if p.Spec.Budget != 0 { //nolint:staticcheck // this is the warning about the deprecated field
+		warnings = append(warnings, warnBudget)
 	}
 	return warnings
 }

@@ -21,6 +21,7 @@ const (
 	warnShortUpWindow   = "%s.scaleUpStabilizationSeconds: is shorter than the poll interval of %d s, so a single high sample scales up"
 	warnShortDownWindow = "%s.scaleDownStabilizationSeconds: is shorter than the poll interval of %d s, so a single low sample scales down"
 	warnToleranceUp     = "%s.toleranceUp: replicas are added only at %g times the load that they carry"
+	warnStepOverridden  = "%s.%s: has no effect, because %s.policies overrides it"
 	warnToleranceDown   = "%s.toleranceDown: this metric never scales down"
 
 	warnScheduleMin    = "%s.minReplicas: has no effect, because it is not above spec.minReplicas (%d)"
@@ -59,6 +60,10 @@ func specWarnings(a *v1alpha1.AutoScaler, now time.Time) []string {
 		warn(err == nil && up >= 0.5, warnToleranceUp, path, 1+up)
 		down, err := v1alpha1.ParseShare(b.ToleranceDown)
 		warn(err == nil && down == 1, warnToleranceDown, path)
+		hasPolicies := func(r *v1alpha1.ScalingRules) bool { return r != nil && len(r.Policies) > 0 }
+		warn(hasPolicies(b.ScaleUp) && b.ScaleUpMaxStep != nil, warnStepOverridden, path, "scaleUpMaxStep", "scaleUp")
+		warn(hasPolicies(b.ScaleUp) && b.ScaleUpRate != nil, warnStepOverridden, path, "scaleUpRate", "scaleUp")
+		warn(hasPolicies(b.ScaleDown) && b.ScaleDownMaxStep != nil, warnStepOverridden, path, "scaleDownMaxStep", "scaleDown")
 	}
 	behavior("spec.behavior", s.Behavior)
 	for i := range s.Metrics {

@@ -3,6 +3,7 @@
 package integration
 
 import (
+	"encoding/json"
 	"strings"
 	"testing"
 	"time"
@@ -70,14 +71,14 @@ func TestFC14_TheSchemaAcceptsAndRefusesTheSameNumbersAsTheParser(t *testing.T) 
 	}{
 		"targetPerReplica": {
 			func(spec map[string]any, value any) { metric(spec)["targetPerReplica"] = value },
-			func(text string) bool { return parses(v1alpha1.ParsePositiveDecimal(text)) }, 20, `as "100" or "0.5"`,
+			func(text string) bool { return parses(v1alpha1.ParsePositiveDecimal(text)) }, 21, `as "100" or "0.5"`,
 			[]any{
 				"100", "0.5", "100m", "0.5m", "0.000001", "0.000001m", "999999999999.999999",
 				"0", "0m", "0.000000", "", " 1", "1 ", "+1", "-1", "01", ".5", "1.", "1,5", "0.0000001",
 				"1e3", "1E", "1k", "1Ki", "Ki", "m", "1mm", "NaN", "Inf", "+Inf", "0x1p4",
 				"1e1.5", ".07893E985.90504", "0e9999", "1e400", "1e-400", "1e-2147483648", "2E6024865272343",
 				"9999999999999999999", "1000000000000", "1\n", "١٠٠", strings.Repeat("1", 64),
-				1.5, int64(100), nil, true, []any{"100"}, map[string]any{"value": "100"},
+				"512Mi", "1.5Gi", "1K", "0Gi", 1.5, int64(100), int64(0), int64(-1), int64(1e12), nil, true, []any{"100"}, map[string]any{"value": "100"},
 			},
 		},
 		"toleranceUp": {
@@ -98,14 +99,16 @@ func TestFC14_TheSchemaAcceptsAndRefusesTheSameNumbersAsTheParser(t *testing.T) 
 				err := admin.Create(t.Context(), a, client.DryRunAll)
 				assert.Less(t, time.Since(began), 5*time.Second, "%v", value)
 				text, isText := value.(string)
-				if isText && tc.parses(text) {
-					assert.NoError(t, err, "%q", text)
+				if isText && tc.parses(text) || name == "targetPerReplica" && value == int64(100) {
+					assert.NoError(t, err, "%v", value)
 					continue
 				}
 				require.True(t, apierrors.IsInvalid(err) || apierrors.IsBadRequest(err), "%v gave %v", value, err)
 				assert.ErrorContains(t, err, name, "%v", value)
 				if isText && len(text) <= tc.maxLength {
-					assert.ErrorContains(t, err, tc.example, "%v", value)
+					// For a field that also takes integers, the example is in the webhook's hint.
+					spec, _ := json.Marshal(a.Object["spec"])
+					assert.Contains(t, err.Error()+strings.Join(v1alpha1.NumberHints(spec), " "), tc.example, "%v", value)
 				}
 			}
 		})

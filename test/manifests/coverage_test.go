@@ -125,9 +125,9 @@ func TestEveryMessageOfAdmissionHasAManifest(t *testing.T) {
 	corpus := expected(t)
 	needed := map[string]bool{}
 	for _, file := range []string{
-		"scaling/spec/autoscaler.go", "scaling/spec/schedule.go", "scaling/spec/parameters.go", "scaling/spec/profile.go",
+		"scaling/spec/autoscaler.go", "scaling/spec/schedule.go", "scaling/spec/parameters.go", "scaling/spec/profile.go", "scaling/spec/sources.go",
 		"scaling/prometheus/template.go", "scaling/prometheus/promql.go",
-		"webhook/autoscaler_spec.go", "webhook/claim.go", "webhook/permission.go", "webhook/warnings.go", "webhook/warnings_spec.go",
+		"webhook/autoscaler_spec.go", "webhook/claim.go", "webhook/permission.go", "webhook/warnings.go", "webhook/warnings_spec.go", "webhook/warnings_metrics.go",
 		"binding/errors.go",
 	} {
 		for _, m := range messagesOf(t, filepath.Join("..", "..", filepath.FromSlash(file))) {

@@ -72,7 +72,7 @@ func checkProgram(p *expr.Program, inputs []map[string]any) error {
 	return nil
 }
 
-// checkPath ignores metadata and the parameters of metrics, whose keys differ between AutoScalers.
+// checkPath ignores metadata, and the parameters and labels of metrics, whose keys differ between AutoScalers.
 func checkPath(value any, path []string) error {
 	for i, step := range path {
 		switch at := value.(type) {
@@ -82,7 +82,7 @@ func checkPath(value any, path []string) error {
 			}
 			value = at[0]
 		case map[string]any:
-			if step == "metadata" || step == expr.Element || i > 0 && path[i-1] == "parameters" {
+			if step == "metadata" || step == expr.Element || i > 0 && (path[i-1] == "parameters" || path[i-1] == "matchLabels") {
 				return nil
 			}
 			next, ok := at[step]
@@ -100,17 +100,28 @@ func checkPath(value any, path []string) error {
 
 // example is an AutoScaler with every field of its spec set.
 func example(name string) *v1alpha1.AutoScaler {
+	target := v1alpha1.MetricTarget{Type: v1alpha1.TargetUtilization, Value: "100", AverageValue: "100", AverageUtilization: 60}
+	described := v1alpha1.ObjectReference{APIVersion: "v1", Kind: "Service", Name: name}
+	metric := v1alpha1.MetricIdentifier{Name: "example", Selector: &metav1.LabelSelector{
+		MatchLabels:      map[string]string{"example": "example"},
+		MatchExpressions: []metav1.LabelSelectorRequirement{{Key: "example", Operator: metav1.LabelSelectorOpIn, Values: []string{"example"}}},
+	}}
 	return &v1alpha1.AutoScaler{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name},
 		Spec: v1alpha1.AutoScalerSpec{
-			TargetRef:   v1alpha1.TargetReference{Name: name},
-			MinReplicas: 2, MaxReplicas: 20, PollIntervalSeconds: 15,
+			TargetRef:   v1alpha1.TargetReference{Name: name, APIVersion: "apps/v1", Kind: "Deployment"},
+			MinReplicas: 2, MaxReplicas: 20, PollIntervalSeconds: 15, PodWarmupSeconds: new(int32(300)),
 			Paused: true, PausedUntil: &metav1.Time{Time: time.Unix(0, 0)}, PauseReason: "example",
 			DryRun: true, ClaimPolicy: v1alpha1.ClaimReject,
 			Metrics: []v1alpha1.MetricSpec{{
 				Name: "load", Type: v1alpha1.MetricTypePrometheus, MetricProfileRef: "example",
 				TargetPerReplica: "100", MaxAgeSeconds: 60,
 				Parameters: map[string]string{"example": "example"}, Behavior: exampleBehavior(),
+				Resource:          &v1alpha1.ResourceMetricSource{Name: v1alpha1.ResourceCPU, Target: target},
+				ContainerResource: &v1alpha1.ContainerResourceMetricSource{Name: v1alpha1.ResourceCPU, Container: "example", Target: target},
+				Pods:              &v1alpha1.PodsMetricSource{Metric: metric, Target: target},
+				Object:            &v1alpha1.ObjectMetricSource{DescribedObject: described, Metric: metric, Target: target},
+				External:          &v1alpha1.ExternalMetricSource{Metric: metric, Target: target},
 			}},
 			Behavior: exampleBehavior(),
 			Fallback: &v1alpha1.Fallback{FloorReplicas: 4, AfterSeconds: 300},
@@ -124,11 +135,13 @@ func example(name string) *v1alpha1.AutoScaler {
 }
 
 func exampleBehavior() *v1alpha1.Behavior {
+	policies := &v1alpha1.ScalingRules{SelectPolicy: v1alpha1.SelectMax, Policies: []v1alpha1.ScalingPolicy{{Type: v1alpha1.PolicyPods, Value: 4, PeriodSeconds: 60}}}
 	return &v1alpha1.Behavior{
 		ScaleUpMaxStep: new(intstr.FromInt32(4)), ScaleDownMaxStep: new(intstr.FromInt32(2)),
 		ScaleUpRate:                   &v1alpha1.ScaleRate{MaxReplicas: intstr.FromInt32(10), PeriodSeconds: 60},
 		ScaleUpStabilizationSeconds:   new(int32(30)),
 		ScaleDownStabilizationSeconds: new(int32(300)), ScaleDownMinIntervalSeconds: new(int32(60)),
 		ToleranceUp: "0.1", ToleranceDown: "0.1",
+		ScaleUp: policies, ScaleDown: policies,
 	}
 }

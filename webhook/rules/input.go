@@ -103,13 +103,17 @@ func (s *Set) newEvaluation(in *Input) (*evaluation, error) {
 }
 
 // withDefaults returns a copy without status. Its maxReplicas is the highest that a schedule allows, so
-// that no schedule bypasses a rule.
+// that no schedule bypasses a rule, and its steps are the largest that its policies allow.
 func (s *Set) withDefaults(a *v1alpha1.AutoScaler) *v1alpha1.AutoScaler {
 	c := &v1alpha1.AutoScaler{ObjectMeta: a.ObjectMeta, Spec: *a.Spec.DeepCopy(), DecodeError: a.DecodeError}
 	v1alpha1.Default(c, s.defaults)
 	for i := range c.Spec.Schedules {
 		schedule := &c.Spec.Schedules[i]
 		c.Spec.MaxReplicas = max(c.Spec.MaxReplicas, ptr.Deref(schedule.MinReplicas, 0), ptr.Deref(schedule.MaxReplicas, 0))
+	}
+	exposePolicies(c.Spec.Behavior, &c.Spec)
+	for i := range c.Spec.Metrics {
+		exposePolicies(c.Spec.Metrics[i].Behavior, &c.Spec)
 	}
 	return c
 }

@@ -1,5 +1,5 @@
 # given: deployment, profile
-# expect: spec.metrics[0].type: Unsupported value: "Datadog": supported values: "Prometheus"
+# expect: spec.metrics[0].type: Unsupported value: "Datadog": supported values: "Prometheus", "Resource", "ContainerResource", "Pods", "Object", "External"
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

@@ -1,7 +1,5 @@
 # given: deployment, profile
-# expect: spec.metrics[0].metricProfileRef: Required value
-# expect: spec.metrics[0].targetPerReplica: Required value
-# expect: spec.metrics[0].type: Required value
+# expect: spec.metrics[0]: Invalid value: set exactly one source: metricProfileRef, resource, containerResource, pods, object or external
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

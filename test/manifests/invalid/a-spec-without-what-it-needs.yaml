@@ -1,7 +1,5 @@
 # given: deployment, profile
 # expect: spec.maxReplicas: Required value
-# expect: spec.metrics: Required value
-# expect: spec.minReplicas: Required value
 # expect: spec.targetRef: Required value
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler

@@ -1,5 +1,5 @@
 # given: deployment, profile
-# expect: spec.behavior.scaleUpMaxStep: Invalid value: "fast": must be a number of replicas from 1 to 100000, or a percentage of them, as "100%"
+# expect: spec.behavior.scaleUpMaxStep: Invalid value: "fast": spec.behavior.scaleUpMaxStep in body should match '^[1-9][0-9]{0,3}%$'
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

@@ -1,6 +1,6 @@
-# The kind is fixed to Deployment, so the field does not exist.
+# Only Deployments can be scaled.
 # given: deployment, profile
-# refused: AutoScaler in version "v1alpha1" cannot be handled as a AutoScaler: strict decoding error: unknown field "spec.targetRef.kind"
+# expect: spec.targetRef.kind: Unsupported value: "StatefulSet": supported values: "Deployment"
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

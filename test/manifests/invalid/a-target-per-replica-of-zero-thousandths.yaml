@@ -1,6 +1,6 @@
 # FC-14
 # given: deployment, profile
-# expect: spec.metrics[0].targetPerReplica: Invalid value: "0.000m": must be a decimal number above 0 with at most 12 digits before and 6 after the point, as "100" or "0.5"; a trailing m divides by 1000, so "100m" is 0.1
+# expect: spec.metrics[0].targetPerReplica: Invalid value: "0.000m": spec.metrics[0].targetPerReplica in body should match …
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

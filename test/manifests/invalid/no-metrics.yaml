@@ -1,5 +1,5 @@
 # given: deployment, profile
-# expect: spec.metrics: Invalid value: 0: spec.metrics in body should have at least 1 items
+# expect: spec.metrics: Invalid value: add at least one metric, or a schedule to scale by time alone
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

@@ -1,6 +1,6 @@
-# FC-13: the length is bounded before anything is parsed.
+# FC-14: Ki alone is 0 to a quantity parser.
 # given: deployment, profile
-# expect: spec.metrics[0].targetPerReplica: Too long: may not be more than 20 bytes
+# expect: spec.metrics[0].targetPerReplica: Invalid value: "1Ei": spec.metrics[0].targetPerReplica in body should match …
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:
@@ -15,4 +15,4 @@ spec:
   - name: load
     type: Prometheus
     metricProfileRef: web-total-qps
-    targetPerReplica: "100000000000000000000000000000000"
+    targetPerReplica: "1Ei"

@@ -1,0 +1,83 @@
+package webhook
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"sync"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/types"
+
+	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/scaling/kubepods"
+	"example.com/platform/autoscale-operator/scaling/spec"
+)
+
+// Warnings about metrics. Other webhooks and LimitRanges can still add containers and requests to pods, so
+// what the template lacks is no error.
+const (
+	warnProfileMissing   = "spec.metrics[%d].metricProfileRef: MetricProfile %q does not exist yet; this metric is not used until then"
+	warnNoContainer      = "spec.metrics[%d].containerResource.container: the pod template has no container %q; unless it is injected, this metric is not used"
+	warnNoRequest        = "spec.metrics[%d]: the pod template lacks a %s request; unless a LimitRange adds it, this metric is not used"
+	warnNoForecastSource = "spec.forecast: no metric has a history; a forecast needs a MetricProfile, such as the chart's cpu"
+)
+
+// metricWarnings finds what will keep a metric from being used.
+func (v *AutoScalerValidator) metricWarnings(ctx context.Context, a *v1alpha1.AutoScaler) []string {
+	// The cache keeps no pod templates, so this is a request, and is made only for a metric that needs it.
+	template := sync.OnceValue(func() *corev1.Pod {
+		var d appsv1.Deployment
+		if v.Live.Get(ctx, targetOf(a), &d) != nil {
+			return nil
+		}
+		return podOf(&d)
+	})
+	var warnings []string
+	for i := range a.Spec.Metrics {
+		m := &a.Spec.Metrics[i]
+		profile := &v1alpha1.MetricProfile{}
+		if name := m.MetricProfileRef; name != "" && apierrors.IsNotFound(v.get(ctx, types.NamespacedName{Name: name}, profile)) {
+			warnings = append(warnings, fmt.Sprintf(warnProfileMissing, i, name))
+		}
+		measure, request := spec.PodMetric(a, m, profile), spec.PodRequest(m, profile)
+		if measure == nil || !measure.RelativeToRequest && request.Container == "" || template() == nil {
+			continue
+		}
+		switch pod := kubepods.Describe(template(), request); {
+		case pod.NoContainer:
+			warnings = append(warnings, fmt.Sprintf(warnNoContainer, i, request.Container))
+		case measure.RelativeToRequest && pod.Request == 0:
+			warnings = append(warnings, fmt.Sprintf(warnNoRequest, i, request.Resource))
+		}
+	}
+	hasProfile := slices.ContainsFunc(a.Spec.Metrics, func(m v1alpha1.MetricSpec) bool { return m.MetricProfileRef != "" })
+	if a.ForecastMode() != v1alpha1.ForecastOff && !hasProfile {
+		warnings = append(warnings, warnNoForecastSource)
+	}
+	return warnings
+}
+
+// podOf returns a pod of the Deployment as the API server would default it: a limit stands in for a
+// missing request.
+func podOf(d *appsv1.Deployment) *corev1.Pod {
+	pod := &corev1.Pod{Spec: *d.Spec.Template.Spec.DeepCopy()}
+	defaultRequests := func(r *corev1.ResourceRequirements) {
+		requests := corev1.ResourceList{}
+		maps.Copy(requests, r.Limits)
+		maps.Copy(requests, r.Requests)
+		r.Requests = requests
+	}
+	for _, containers := range [][]corev1.Container{pod.Spec.InitContainers, pod.Spec.Containers} {
+		for i := range containers {
+			defaultRequests(&containers[i].Resources)
+		}
+	}
+	if pod.Spec.Resources != nil {
+		defaultRequests(pod.Spec.Resources)
+	}
+	return pod
+}
