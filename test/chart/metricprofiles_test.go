@@ -67,6 +67,12 @@ func TestMetricProfiles(t *testing.T) {
 			assert.NotContains(t, p.Spec.PerPod.Query, "kube_", name)
 		}
 	})
+	t.Run("can narrow every selector of pods in their totals", func(t *testing.T) {
+		for name, p := range metricProfiles(t, chart.Set(withProfiles)) {
+			ofPods := strings.Count(p.Spec.Query, "{") - strings.Count(p.Spec.Query, "kube_replicaset_owner{")
+			assert.Equal(t, ofPods, strings.Count(prometheus.NarrowToPods(p.Spec.Query, "web"), `pod=~"web-.*"`), name)
+		}
+	})
 	t.Run("have the label matchers in every selector, whatever their values", func(t *testing.T) {
 		const awkward = "a\"} or vector(1) # 'b' \\ `c`\n{{ d }} $1 é\ufffd"
 		values := loader.MergeMaps(chart.Set(withProfiles), map[string]any{

@@ -10,9 +10,11 @@
 #     it ended. A container has ended if it is 30 s behind its pod, and a pod if it is 90 s old.
 #   - A container with a single sample has no rate yet. -Inf then removes its whole pod.
 #
-# query is the total for the forecast and for replay, and freshness guards it. In a percentage:
-#   - The requests are those of the containers and native sidecars that have one.
-#     kube-state-metrics does not export pod-level requests.
+# query is the total for the forecast and for replay, and freshness guards it.
+#   - pod!="<others>" excludes nothing. To read history, the operator replaces it with a matcher
+#     for the names of the Deployment's pods.
+#   - In a percentage, the requests are those of the containers and native sidecars that have
+#     one. kube-state-metrics does not export pod-level requests.
 #   - A starting pod's CPU counts once it has been Ready, or after five minutes, because an
 #     overloaded pod is not Ready either.
 cpu:
@@ -38,20 +40,20 @@ cpu:
       ) >= 0
   query: |
     100 * sum(
-      sum by (pod) (max by (pod, container) (irate(container_cpu_usage_seconds_total{namespace=$namespace, container!="", container!="POD"}[3m])))
+      sum by (pod) (max by (pod, container) (irate(container_cpu_usage_seconds_total{namespace=$namespace, pod!="<others>", container!="", container!="POD"}[3m])))
       / sum by (pod) (max by (pod, container) (
-        kube_pod_container_resource_requests{namespace=$namespace, resource="cpu"}
+        kube_pod_container_resource_requests{namespace=$namespace, pod!="<others>", resource="cpu"}
         or (
-          kube_pod_init_container_resource_requests{namespace=$namespace, resource="cpu"}
-          and on (pod, container) kube_pod_init_container_info{namespace=$namespace, restart_policy="Always"}
+          kube_pod_init_container_resource_requests{namespace=$namespace, pod!="<others>", resource="cpu"}
+          and on (pod, container) kube_pod_init_container_info{namespace=$namespace, pod!="<others>", restart_policy="Always"}
         )
       ))
       and on (pod) (
-        max_over_time(kube_pod_status_ready{namespace=$namespace, condition="true"}[5m]) == 1
-        or kube_pod_start_time{namespace=$namespace} < time() - 300
+        max_over_time(kube_pod_status_ready{namespace=$namespace, pod!="<others>", condition="true"}[5m]) == 1
+        or kube_pod_start_time{namespace=$namespace, pod!="<others>"} < time() - 300
       )
       and on (pod) (
-        label_replace(kube_pod_owner{namespace=$namespace, owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
+        label_replace(kube_pod_owner{namespace=$namespace, pod!="<others>", owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
         and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind="Deployment", owner_name=$target}
       )
     )
@@ -84,13 +86,13 @@ cpu-cores:
     query: *cpuPerPod
   query: |
     sum(
-      max by (pod, container) (irate(container_cpu_usage_seconds_total{namespace=$namespace, container!="", container!="POD"}[3m]))
+      max by (pod, container) (irate(container_cpu_usage_seconds_total{namespace=$namespace, pod!="<others>", container!="", container!="POD"}[3m]))
       and on (pod) (
-        max_over_time(kube_pod_status_ready{namespace=$namespace, condition="true"}[5m]) == 1
-        or kube_pod_start_time{namespace=$namespace} < time() - 300
+        max_over_time(kube_pod_status_ready{namespace=$namespace, pod!="<others>", condition="true"}[5m]) == 1
+        or kube_pod_start_time{namespace=$namespace, pod!="<others>"} < time() - 300
       )
       and on (pod) (
-        label_replace(kube_pod_owner{namespace=$namespace, owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
+        label_replace(kube_pod_owner{namespace=$namespace, pod!="<others>", owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
         and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind="Deployment", owner_name=$target}
       )
     )
@@ -114,16 +116,16 @@ memory:
       )
   query: |
     100 * sum(
-      sum by (pod) (max by (pod, container) (container_memory_working_set_bytes{namespace=$namespace, container!="", container!="POD"}))
+      sum by (pod) (max by (pod, container) (container_memory_working_set_bytes{namespace=$namespace, pod!="<others>", container!="", container!="POD"}))
       / sum by (pod) (max by (pod, container) (
-        kube_pod_container_resource_requests{namespace=$namespace, resource="memory"}
+        kube_pod_container_resource_requests{namespace=$namespace, pod!="<others>", resource="memory"}
         or (
-          kube_pod_init_container_resource_requests{namespace=$namespace, resource="memory"}
-          and on (pod, container) kube_pod_init_container_info{namespace=$namespace, restart_policy="Always"}
+          kube_pod_init_container_resource_requests{namespace=$namespace, pod!="<others>", resource="memory"}
+          and on (pod, container) kube_pod_init_container_info{namespace=$namespace, pod!="<others>", restart_policy="Always"}
         )
       ))
       and on (pod) (
-        label_replace(kube_pod_owner{namespace=$namespace, owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
+        label_replace(kube_pod_owner{namespace=$namespace, pod!="<others>", owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
         and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind="Deployment", owner_name=$target}
       )
     )
@@ -153,9 +155,9 @@ memory-bytes:
     query: *memoryPerPod
   query: |
     sum(
-      max by (pod, container) (container_memory_working_set_bytes{namespace=$namespace, container!="", container!="POD"})
+      max by (pod, container) (container_memory_working_set_bytes{namespace=$namespace, pod!="<others>", container!="", container!="POD"})
       and on (pod) (
-        label_replace(kube_pod_owner{namespace=$namespace, owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
+        label_replace(kube_pod_owner{namespace=$namespace, pod!="<others>", owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
         and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind="Deployment", owner_name=$target}
       )
     )
@@ -186,11 +188,11 @@ http-requests:
     sum(
       max by (pod, container) (
         sum by (pod, container, instance, job, service, prometheus_replica) (
-          irate({__name__=$metric, namespace=$namespace}[3m])
+          irate({__name__=$metric, namespace=$namespace, pod!="<others>"}[3m])
         )
       )
       and on (pod) (
-        label_replace(kube_pod_owner{namespace=$namespace, owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
+        label_replace(kube_pod_owner{namespace=$namespace, pod!="<others>", owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
         and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind="Deployment", owner_name=$target}
       )
     )
