@@ -1,5 +1,6 @@
-// Package compatibility detects CRD changes that break stored objects, manifests or clients.
-package compatibility
+// Package schema detects changes of a CRD or a JSON schema that may break stored objects, manifests
+// or clients.
+package schema
 
 import (
 	"bytes"
@@ -31,6 +32,14 @@ func Broken(old, updated *apiextensionsv1.CustomResourceDefinition) []string {
 	return r.found
 }
 
+// Narrowed lists the changes of a schema that may reject or alter a value that was accepted before.
+// The paths start with root.
+func Narrowed(root string, old, updated *apiextensionsv1.JSONSchemaProps) []string {
+	var r report
+	r.schema(root, old, updated)
+	return r.found
+}
+
 type report struct{ found []string }
 
 func (r *report) add(path, format string, args ...any) {
@@ -49,7 +58,13 @@ func show(v any) any {
 		if p.IsNil() {
 			return "not set"
 		}
-		return p.Elem().Interface()
+		v = p.Elem().Interface()
+	}
+	if raw, ok := v.(apiextensionsv1.JSON); ok {
+		return string(raw.Raw)
+	}
+	if v == "" {
+		return "not set"
 	}
 	return v
 }
@@ -91,6 +106,7 @@ func (r *report) schema(path string, old, updated *apiextensionsv1.JSONSchemaPro
 	if old.XPreserveUnknownFields != nil && *old.XPreserveUnknownFields && (updated.XPreserveUnknownFields == nil || !*updated.XPreserveUnknownFields) {
 		r.add(path, "unknown fields are dropped now")
 	}
+	r.alternatives(path, old, updated)
 	r.bounds(path, old, updated)
 	r.enum(path, old.Enum, updated.Enum)
 	r.rules(path, old.XValidations, updated.XValidations)
@@ -111,7 +127,35 @@ func (r *report) schema(path string, old, updated *apiextensionsv1.JSONSchemaPro
 	r.items(path, old, updated)
 }
 
+// alternatives reports anyOf, oneOf, allOf and not, if they changed in a way that may accept less.
+func (r *report) alternatives(path string, old, updated *apiextensionsv1.JSONSchemaProps) {
+	// In an int-or-string field, anyOf only repeats the type.
+	if len(updated.AnyOf) > 0 && !updated.XIntOrString {
+		lost := slices.ContainsFunc(old.AnyOf, func(before apiextensionsv1.JSONSchemaProps) bool {
+			return !slices.ContainsFunc(updated.AnyOf, func(after apiextensionsv1.JSONSchemaProps) bool {
+				return len(Narrowed(path, &before, &after)) == 0
+			})
+		})
+		if lost || len(old.AnyOf) == 0 {
+			r.add(path, "anyOf may accept less")
+		}
+	}
+	unconstrained := updated.OneOf == nil && updated.AllOf == nil && updated.Not == nil
+	unchanged := reflect.DeepEqual(old.OneOf, updated.OneOf) && reflect.DeepEqual(old.AllOf, updated.AllOf) && reflect.DeepEqual(old.Not, updated.Not)
+	if !unconstrained && !unchanged {
+		r.add(path, "oneOf, allOf or not has changed")
+	}
+}
+
+// closed reports whether a schema rejects the fields that it does not list.
+func closed(s *apiextensionsv1.JSONSchemaProps) bool {
+	return s.AdditionalProperties != nil && !s.AdditionalProperties.Allows
+}
+
 func (r *report) items(path string, old, updated *apiextensionsv1.JSONSchemaProps) {
+	if closed(updated) && !closed(old) {
+		r.add(path, "unknown fields are rejected now")
+	}
 	if old.Items != nil && old.Items.Schema != nil {
 		if updated.Items == nil || updated.Items.Schema == nil {
 			r.add(path+"[]", "it is no list any more")
@@ -181,7 +225,7 @@ func (r *report) enum(path string, old, updated []apiextensionsv1.JSON) {
 func (r *report) rules(path string, old, updated apiextensionsv1.ValidationRules) {
 	for i := range updated {
 		if !slices.ContainsFunc(old, func(rule apiextensionsv1.ValidationRule) bool { return rule.Rule == updated[i].Rule }) {
-			r.add(path, "there is a rule more: %s", updated[i].Rule)
+			r.add(path, "new rule: %s", updated[i].Rule)
 		}
 	}
 }

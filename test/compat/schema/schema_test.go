@@ -1,8 +1,6 @@
-package compatibility
+package schema
 
 import (
-	"os"
-	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -10,28 +8,6 @@ import (
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"sigs.k8s.io/yaml"
 )
-
-func read(t *testing.T, path string) *apiextensionsv1.CustomResourceDefinition {
-	t.Helper()
-	data, err := os.ReadFile(path)
-	require.NoError(t, err)
-	crd := &apiextensionsv1.CustomResourceDefinition{}
-	require.NoError(t, yaml.UnmarshalStrict(data, crd))
-	return crd
-}
-
-// An API version may gain fields and widen bounds. Breaking changes need a new version. See
-// docs/release.md for when to refresh the released CRDs.
-func TestFC44_TheCRDsBreakNothingOfTheLastRelease(t *testing.T) {
-	released, err := filepath.Glob(filepath.Join("..", "testdata", "released-crds", "*.yaml"))
-	require.NoError(t, err)
-	require.NotEmpty(t, released)
-	for _, path := range released {
-		old, updated := read(t, path), read(t, filepath.Join("..", "..", "..", "config", "crd", filepath.Base(path)))
-
-		assert.Empty(t, Broken(old, updated), filepath.Base(path))
-	}
-}
 
 // sample has one of everything that is compared.
 const sample = `
@@ -103,11 +79,11 @@ func TestWhatBreaks(t *testing.T) {
 		},
 		"a field that is gone":       {spec(func(s *props) { delete(s.Properties, "max") }), "v1.spec.max: the field is gone"},
 		"a field that is required":   {spec(func(s *props) { s.Required = []string{"max"} }), "v1.spec.max: it is required now"},
-		"a rule more":                {spec(func(s *props) { s.XValidations = append(s.XValidations, apiextensionsv1.ValidationRule{Rule: "false"}) }), "v1.spec: there is a rule more: false"},
+		"a rule more":                {spec(func(s *props) { s.XValidations = append(s.XValidations, apiextensionsv1.ValidationRule{Rule: "false"}) }), "v1.spec: new rule: false"},
 		"another type":               {field("max", func(p *props) { p.Type = "string" }), "v1.spec.max type: it was integer and is string"},
 		"another format":             {field("min", func(p *props) { p.Format = "int64" }), "v1.spec.min format: it was int32 and is int64"},
-		"another default":            {field("max", func(p *props) { p.Default = &apiextensionsv1.JSON{Raw: []byte("4")} }), "v1.spec.max default: "},
-		"a pattern":                  {field("policy", func(p *props) { p.Pattern = "A" }), "v1.spec.policy pattern: it was  and is A"},
+		"another default":            {field("max", func(p *props) { p.Default = &apiextensionsv1.JSON{Raw: []byte("4")} }), "v1.spec.max default: it was 3 and is 4"},
+		"a pattern":                  {field("policy", func(p *props) { p.Pattern = "A" }), "v1.spec.policy pattern: it was not set and is A"},
 		"a higher minimum":           {field("min", func(p *props) { p.Minimum = new(2.0) }), "v1.spec.min: minimum was 1 and is 2"},
 		"a lower maximum":            {field("min", func(p *props) { p.Maximum = new(9.0) }), "v1.spec.min: maximum was 10 and is 9"},
 		"a maximum":                  {field("max", func(p *props) { p.Maximum = new(9.0) }), "v1.spec.max: maximum was not set and is 9"},
@@ -122,6 +98,9 @@ func TestWhatBreaks(t *testing.T) {
 		"another kind of list":       {field("list", func(p *props) { p.XListType = new("atomic") }), "v1.spec.list list type: it was set and is atomic"},
 		"an item of another type":    {field("list", func(p *props) { p.Items.Schema.Type = "integer" }), "v1.spec.list[] type: it was string and is integer"},
 		"a value of another length":  {field("map", func(p *props) { p.AdditionalProperties.Schema.MaxLength = new(int64(4)) }), "v1.spec.map{}: maxLength was 5 and is 4"},
+		"alternatives":               {field("name", func(p *props) { p.AnyOf = []props{{Pattern: "b"}} }), "v1.spec.name: anyOf may accept less"},
+		"a negation":                 {field("name", func(p *props) { p.Not = &props{Pattern: "b"} }), "v1.spec.name: oneOf, allOf or not has changed"},
+		"a closed object":            {field("free", func(p *props) { p.AdditionalProperties = &apiextensionsv1.JSONSchemaPropsOrBool{} }), "v1.spec.free: unknown fields are rejected now"},
 		"a map that is none":         {field("map", func(p *props) { p.AdditionalProperties = nil }), "v1.spec.map{}: it is no map any more"},
 		"a list that is none":        {field("list", func(p *props) { p.Items = nil }), "v1.spec.list[]: it is no list any more"},
 		"unknown fields are dropped": {field("free", func(p *props) { p.XPreserveUnknownFields = nil }), "v1.spec.free: unknown fields are dropped now"},

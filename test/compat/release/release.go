@@ -1,0 +1,84 @@
+// Package release provides the sources and binaries of the released commits, from the Git history.
+package release
+
+import (
+	"bytes"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"example.com/platform/autoscale-operator/test/env/binaries"
+	"example.com/platform/autoscale-operator/test/env/filelock"
+)
+
+// Commit is the abbreviated hash of a released commit.
+type Commit string
+
+// First and Latest are the oldest and the newest release.
+const (
+	First  Commit = "c90413b"
+	Latest Commit = "a57352c"
+)
+
+// All lists the releases, oldest first.
+var All = []Commit{First, Latest}
+
+// Each runs a subtest for each release.
+func Each(t *testing.T, test func(*testing.T, Commit)) {
+	t.Helper()
+	for _, c := range All {
+		t.Run(string(c), func(t *testing.T) { test(t, c) })
+	}
+}
+
+// Path returns the path of a file in the commit's sources. They are unpacked once into the shared
+// cache, because Go reuses compiled packages only at the same path.
+func (c Commit) Path(tb testing.TB, elements ...string) string {
+	tb.Helper()
+	cache, err := binaries.CacheDir()
+	require.NoError(tb, err)
+	dir := filepath.Join(cache, "releases", string(c))
+	lock, err := filelock.Acquire(tb.Context(), dir+".lock", "a test", nil)
+	require.NoError(tb, err)
+	defer lock.Release() //nolint:errcheck // the kernel drops it in any case
+	if _, err := os.Stat(dir); err != nil {
+		c.unpack(tb, dir)
+	}
+	return filepath.Join(dir, filepath.Join(elements...))
+}
+
+func (c Commit) unpack(tb testing.TB, dir string) {
+	tb.Helper()
+	root, err := binaries.CheckoutRoot()
+	require.NoError(tb, err)
+	archive, err := exec.CommandContext(tb.Context(), "git", "-C", root, "archive", string(c)).Output()
+	require.NoError(tb, err, "commit %s cannot be read from the Git history; in a shallow clone, run git fetch --unshallow", c)
+	partial := dir + ".partial"
+	require.NoError(tb, os.RemoveAll(partial))
+	require.NoError(tb, os.Mkdir(partial, 0o755))
+	extract := exec.CommandContext(tb.Context(), "tar", "-x", "-f", "-", "-C", partial)
+	extract.Stdin = bytes.NewReader(archive)
+	output, err := extract.CombinedOutput()
+	require.NoError(tb, err, "%s", output)
+	require.NoError(tb, os.Rename(partial, dir))
+}
+
+// Chart returns the folder of the commit's Helm chart.
+func (c Commit) Chart(tb testing.TB) string {
+	tb.Helper()
+	return c.Path(tb, "charts", "autoscale-operator")
+}
+
+// Build compiles one of the commit's binaries, such as "manager", and returns its path.
+func (c Commit) Build(tb testing.TB, name string) string {
+	tb.Helper()
+	path := c.Path(tb, "bin", name)
+	build := exec.CommandContext(tb.Context(), "go", "build", "-buildvcs=false", "-ldflags=-s -w", "-o", path, "./cmd/"+name)
+	build.Dir, build.Env = c.Path(tb), append(os.Environ(), "GOWORK=off")
+	output, err := build.CombinedOutput()
+	require.NoError(tb, err, "building %s of %s:\n%s", name, c, output)
+	return path
+}
