@@ -8,6 +8,7 @@ run:
     - perf
     - e2e
     - release
+    - upgrade
 
 formatters:
   enable:
@@ -70,7 +71,7 @@ linters:
   settings:
     # The fences of docs/architecture.md: imports point one way,
     #   cmd -> webhook, controller, certs -> binding -> api
-    #   controller -> scaling, scaling/prometheus, scaling/spec
+    #   controller -> scaling/spec, scaling/prometheus, scaling/kubemetrics -> scaling/sampler -> scaling
     # In strict lists everything is refused that is not allowed; elsewhere
     # everything is allowed that is not refused. The longest prefix decides, and
     # a trailing $ stands for the very package.
@@ -105,13 +106,39 @@ linters:
             - example.com/platform/autoscale-operator/scaling$
             - example.com/platform/autoscale-operator/scaling/prometheus$
             - github.com/robfig/cron/v3$ # reads the five fields, as for CronJobs
+        scaling-sampler:
+          list-mode: strict
+          files: ["${config-path}/scaling/sampler/**", "!$test"]
+          allow:
+            - $gostd
+            - example.com/platform/autoscale-operator/scaling$
+        scaling-kubemetrics:
+          list-mode: strict
+          files: ["${config-path}/scaling/kubemetrics/**", "!$test"]
+          allow:
+            - $gostd
+            - golang.org/x/sync/singleflight$
+            - k8s.io/apimachinery/
+            - k8s.io/client-go/rest$
+            - k8s.io/metrics/pkg/apis/
+            - example.com/platform/autoscale-operator/api/
+            - example.com/platform/autoscale-operator/scaling$
+            - example.com/platform/autoscale-operator/scaling/sampler$
+        scaling-kubepods:
+          list-mode: lax
+          files: ["${config-path}/scaling/kubepods/**", "!$test"]
+          allow:
+            - example.com/platform/autoscale-operator/scaling$
+          deny:
+            - {pkg: example.com/platform/autoscale-operator/, desc: "scaling/kubepods imports only scaling"}
         scaling-prometheus:
           list-mode: lax
           files: ["${config-path}/scaling/prometheus/**", "!$test"]
           allow:
             - example.com/platform/autoscale-operator/scaling$
+            - example.com/platform/autoscale-operator/scaling/sampler$
           deny:
-            - {pkg: example.com/platform/autoscale-operator/, desc: "scaling/prometheus imports only scaling"}
+            - {pkg: example.com/platform/autoscale-operator/, desc: "scaling/prometheus imports only scaling and scaling/sampler"}
             - {pkg: k8s.io/, desc: "scaling/prometheus must not import Kubernetes packages"}
             - {pkg: sigs.k8s.io/, desc: "scaling/prometheus must not import Kubernetes packages"}
         # A Prometheus client anywhere else would be a second place that decides

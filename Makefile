@@ -31,6 +31,8 @@ VALUES ?=
 IMAGE ?= registry.example.com/platform/autoscale-operator
 VERSION ?= v$(shell sed -n 's/^appVersion: *"\{0,1\}v\{0,1\}\([^"]*\)"\{0,1\}$$/\1/p' charts/autoscale-operator/Chart.yaml)
 PLATFORMS ?= linux/$(shell $(GO) env GOARCH)
+# The kube-apiserver binary for test-apiserver.
+APISERVER ?=
 # Nodes of the cluster, and the time that a pod takes to become ready there.
 NODES ?= 1
 READY_DELAY ?= 2s
@@ -40,7 +42,24 @@ READY_DELAY ?= 2s
 # elsewhere.
 NUMBERS := ./scaling ./scaling/spec ./api/v1alpha1
 # Packages with goroutines of their own.
-CONCURRENT := ./binding ./certs ./cmd/manager ./controller ./scaling/prometheus ./webhook
+CONCURRENT := ./binding ./certs ./cmd/manager ./controller ./scaling/kubemetrics ./scaling/kubepods ./scaling/prometheus ./scaling/sampler ./webhook
+# The tests of test/integration that `make test` runs: the acceptance rows, and the quickest tests of
+# the invariants that no unit test covers. Each is the start of a test's name.
+CORE_TESTS := TestAcceptance \
+	TestADecisionIsDroppedWhenWhatItRestedOnHasChanged \
+	TestADeploymentThatIsScaledByHandAtAnyMomentOfAnEvaluation \
+	TestALoweredPlatformLimitHoldsAnAutoScaler \
+	TestFC30_AnHPAThatTheCacheHasNotSeen \
+	TestFC30_OfTwoCreationsAtOnce \
+	TestFC33_ForeignScaleWritesAreRefused \
+	TestOnlyAnAutoScalerThatIsEvaluatedQueriesItsMetrics \
+	TestTheGuardIsOpenWhenTheOperatorWouldNotWrite
+# The test files that need an API server or a Prometheus, and the tests in them.
+INTEGRATION_FILES = $(shell grep -rlE --include='*_test.go' --exclude-dir=bin '^//go:build integration' .)
+INTEGRATION_TESTS = $(shell grep -ohE '^func (Test|Fuzz|Example)[A-Za-z0-9_]*' $(INTEGRATION_FILES) | cut -d ' ' -f 2)
+
+space := $() $()
+any-of = ($(subst $(space),|,$(strip $(1))))
 
 ##@ See it
 
@@ -109,25 +128,47 @@ release-dry-run: ## Make all that a release consists of in dist/, test it, also 
 ##@ Test it
 
 .PHONY: test
-test: ## What a contributor runs: all unit tests, and the acceptance rows on a real API server.
+test: ## What a contributor runs: all unit tests, and the acceptance rows and invariants on a real API server.
+	@for name in $(CORE_TESTS); do \
+		grep -qr "^func $$name" test/integration || { echo "test: CORE_TESTS lists $$name, but no test has that name" >&2; exit 1; }; done
 	@$(GO) test ./... | grep --line-buffered -v '\[no test files\]$$'
-	@$(GO) test -tags=integration -run=TestAcceptance ./test/integration
+	@$(GO) test -tags=integration -run='^$(call any-of,$(CORE_TESTS))' ./test/integration
 
 .PHONY: test-all
-test-all: ## What CI runs: all tests but those that need a real node, with the race detector where there is concurrency.
-	@echo "test-all: unit tests of concurrent packages, with the race detector"
+test-all: ## All tests but those that need a real node: test, then test-rest.
+	@$(MAKE) test
+	@$(MAKE) test-rest
+
+.PHONY: test-rest
+test-rest: ## What test leaves out: the race detector, the compatibility gate and all other tests on an API server.
+	@echo "test-rest: unit tests of concurrent packages, with the race detector"
 	@$(GO) test -race $(CONCURRENT)
-	@echo "test-all: all other unit tests, and the tests that need an API server or a Prometheus"
-	@$(GO) test -tags=integration -timeout=45m $$($(GO) list -tags=integration ./... | grep -vxF "$$($(GO) list $(CONCURRENT))") | grep --line-buffered -v '\[no test files\]$$'
+	@echo "test-rest: the other tests that need an API server or a Prometheus"
+	@$(GO) test -tags=integration -timeout=45m -run='^$(call any-of,$(filter-out $(addsuffix %,$(CORE_TESTS)),$(INTEGRATION_TESTS)))$$' $(sort $(dir $(INTEGRATION_FILES)))
 	@export GOOS=linux GOARCH=386 CGO_ENABLED=0; \
 		if $(GO) run ./test/tools/probe386 2>/dev/null; \
-		then echo "test-all: numbers as a 32-bit program"; $(GO) test $(NUMBERS); \
-		else echo "test-all: this machine runs no 32-bit programs, vetting only"; $(GO) vet $(NUMBERS); fi
+		then echo "test-rest: numbers as a 32-bit program"; $(GO) test $(NUMBERS); \
+		else echo "test-rest: this machine runs no 32-bit programs, vetting only"; $(GO) vet $(NUMBERS); fi
 	@GOOS=linux GOARCH=arm64 CGO_ENABLED=0 $(GO) vet $(NUMBERS)
-	@echo "test-all: the simulated HPA against the controller of Kubernetes"
+	@echo "test-rest: the simulated HPA against the controller of Kubernetes"
 	@cd test/tools/hpa && $(GO) test .
-	@echo "test-all: the image's archive"
+	@echo "test-rest: the image's archive"
 	@cd test/tools/image && $(GO) test .
+
+.PHONY: test-compat
+test-compat: ## Run only the compatibility gate, which compares the checkout with the released commits.
+	@$(GO) test -tags=integration -timeout=20m ./test/compat/...
+
+.PHONY: test-apiserver
+test-apiserver: ## Install, claim, guard, scale and deploy on another Kubernetes version. APISERVER=path/to/kube-apiserver.
+	$(if $(APISERVER),,$(error set APISERVER to the path of a kube-apiserver binary))
+	@'$(abspath $(APISERVER))' --version
+	@AUTOSCALE_OPERATOR_APISERVER='$(abspath $(APISERVER))' $(GO) test -tags=integration -timeout=20m -count=1 \
+		-run='^(TestInstall|TestEachToolReleasesWhatAnAutoScalerHolds)$$' ./test/upgrade ./test/releases
+
+.PHONY: test-upgrade
+test-upgrade: ## Install each released commit with Helm, upgrade it to the checkout and roll it back.
+	@$(GO) test -tags=integration,upgrade -timeout=60m -count=1 -v -run='^TestUpgrade$$' ./test/upgrade
 
 .PHONY: test-race
 test-race: ## Play thousands of races between two operators, with kills and faults. ROUNDS=1000 of each kind, SEED=2026.
@@ -140,10 +181,10 @@ test-node: ## Run the tests of a real node (root; containerd, runc, containernet
 	@$(GO) test -tags=e2e -timeout=30m -count=1 -v ./test/node
 
 .PHONY: e2e
-e2e: ## Accept it on a real node, as test-node needs it (20 minutes). KUBECONFIG=file LOAD='kind load image-archive': on another cluster.
+e2e: ## Accept it on a real node, as test-node needs it (30 minutes). KUBECONFIG=file LOAD='kind load image-archive': on another cluster.
 	@$(CLUSTER) build --tools=etcd,kube-apiserver,kube-controller-manager,kube-scheduler,kubectl,kubelet,kube-proxy,coredns,certmanager,metrics-server,prometheus-static,helm4 >/dev/null
 	@E2E_KUBECONFIG='$(if $(filter command line,$(origin KUBECONFIG)),$(KUBECONFIG))' E2E_LOAD='$(LOAD)' \
-		$(GO) test -tags=e2e -timeout=40m -count=1 -parallel=8 -v ./test/e2e
+		$(GO) test -tags=e2e -timeout=50m -count=1 -parallel=8 -v ./test/e2e
 
 .PHONY: bench-admission bench-guard
 bench-admission: ## Measure what admission adds to a create, with up to 10,000 AutoScalers (about 10 minutes).

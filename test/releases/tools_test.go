@@ -17,6 +17,7 @@ import (
 	"github.com/fluxcd/cli-utils/pkg/kstatus/status"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	admissionv1 "k8s.io/api/admissionregistration/v1"
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -250,9 +251,16 @@ func TestEachToolReleasesWhatAnAutoScalerHolds(t *testing.T) {
 	if tool != binaries.Helm4 {
 		t.Skip("this test covers Helm 3 through Helm 4's --server-side=false")
 	}
-	for version, options := range map[string][]env.Option{"latest": nil, chart.OldestKubernetes: {env.OldestKubernetes()}} {
+	versions := map[string][]env.Option{"latest": nil, chart.OldestKubernetes: {env.OldestKubernetes()}}
+	if os.Getenv(binaries.APIServerEnv) != "" {
+		versions = map[string][]env.Option{"of " + binaries.APIServerEnv: nil}
+	}
+	for version, options := range versions {
 		t.Run("Kubernetes "+version, func(t *testing.T) {
 			e := env.New(t, append(options, env.Own(), env.Webhooks(), env.Guard(), env.Nodes(1, 0))...)
+			_, err := e.Client.RESTMapper().RESTMapping(admissionv1.SchemeGroupVersion.WithKind("MutatingAdmissionPolicy").GroupKind(), "v1")
+			preserves := err == nil
+			require.True(t, preserves || meta.IsNoMatchError(err), "%v", err)
 			metrics := fixture.NewMetricServer(t)
 			metrics.Value(demanded * 100)
 			operator := e.StartOperator(t, env.OperatorOptions{Config: fmt.Sprintf("endpoints: [{name: main, url: %q}]", metrics.URL())})
@@ -266,7 +274,7 @@ func TestEachToolReleasesWhatAnAutoScalerHolds(t *testing.T) {
 					for name := range tools {
 						t.Run(name, func(t *testing.T) {
 							t.Parallel()
-							scenario(&release{T: t, Env: e, namespace: namespaces[name], toolName: name, preserves: len(options) == 0})
+							scenario(&release{T: t, Env: e, namespace: namespaces[name], toolName: name, preserves: preserves})
 						})
 					}
 				})

@@ -49,6 +49,10 @@ const AssetsEnv = "KUBEBUILDER_ASSETS"
 
 var assets = []Tool{Etcd, KubeAPIServer, Kubectl}
 
+// APIServerEnv names the environment variable for a kube-apiserver that replaces the pinned one, for
+// example that of an older Kubernetes version.
+const APIServerEnv = "AUTOSCALE_OPERATOR_APISERVER"
+
 // CacheEnv names the environment variable that moves the cache to another folder.
 const CacheEnv = "AUTOSCALE_OPERATOR_CACHE"
 
@@ -146,7 +150,7 @@ func Build(ctx context.Context, out io.Writer, tools ...Tool) (Set, error) {
 		out = io.Discard
 	}
 	b := builder{
-		root: root, cache: cache, out: out, recipes: recipes, assets: os.Getenv(AssetsEnv),
+		root: root, cache: cache, out: out, recipes: recipes, assets: os.Getenv(AssetsEnv), apiServer: os.Getenv(APIServerEnv),
 		releases: releases, mirror: mirror(), reachable: reachable, stalledAfter: stallTimeout,
 	}
 	return b.build(ctx, tools)

@@ -275,6 +275,23 @@ func TestAssetsComeFromTheFolderOfTheEnvironment(t *testing.T) {
 	assert.ErrorContains(t, err, "KUBEBUILDER_ASSETS must name a folder with [etcd kube-apiserver kubectl]")
 }
 
+func TestAPIServerEnv(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "kube-apiserver")
+	t.Setenv(APIServerEnv, path)
+
+	t.Run("rejects a missing file", func(t *testing.T) {
+		_, err := Build(t.Context(), nil, KubeAPIServer)
+		assert.ErrorContains(t, err, APIServerEnv+" must be the absolute path of a kube-apiserver")
+	})
+
+	t.Run("replaces the pinned API server", func(t *testing.T) {
+		require.NoError(t, os.WriteFile(path, nil, 0o700))
+		set, err := Build(t.Context(), nil, KubeAPIServer)
+		require.NoError(t, err)
+		assert.Equal(t, path, set.Path(KubeAPIServer))
+	})
+}
+
 func TestCacheDirCanBeMoved(t *testing.T) {
 	t.Setenv(CacheEnv, "/elsewhere")
 	dir, err := CacheDir()

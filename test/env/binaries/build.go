@@ -30,6 +30,8 @@ type builder struct {
 	recipes map[Tool]recipe
 	// assets is the folder of AssetsEnv.
 	assets string
+	// apiServer is the binary of APIServerEnv.
+	apiServer string
 	// releases are downloaded from mirror, if that is not empty and reachable.
 	releases     []release
 	mirror       string
@@ -76,6 +78,13 @@ func (b builder) find(tools []Tool) (Set, []job, error) {
 	set := Set{}
 	var missing []job
 	for _, tool := range tools {
+		if b.apiServer != "" && tool == KubeAPIServer {
+			set[tool] = b.apiServer
+			if err := executable(b.apiServer); err != nil {
+				return nil, nil, fmt.Errorf("%s must be the absolute path of a kube-apiserver: %w", APIServerEnv, err)
+			}
+			continue
+		}
 		if b.assets != "" && slices.Contains(assets, tool) {
 			set[tool] = filepath.Join(b.assets, string(tool))
 			if err := executable(set[tool]); err != nil {

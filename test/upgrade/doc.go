@@ -1,0 +1,7 @@
+// Package upgrade installs, upgrades and rolls back the operator with Helm and the unmodified charts.
+// The API server and the operator's binaries are real. The tests stand in for the kubelet and for the
+// webhook's Service, so they need neither containers nor root.
+//
+// TestUpgrade compiles the released operators and needs the build tag "upgrade" (make test-upgrade).
+// The objects that they stored are kept in testdata, where TestStoredObjects checks them in CI.
+package upgrade
