@@ -103,6 +103,9 @@ func restoredState(a *v1alpha1.AutoScaler, now time.Time) *state {
 			added:     storedWeight, unneeded: storedWeight * float64(f.ErrorPercent) / 100, updated: now,
 		}
 	}
+	if stored.TargetReplicas != nil && *stored.TargetReplicas == 0 {
+		s.suspend()
+	}
 	switch {
 	case stored.TargetReplicas != nil:
 		s.unconfirmed = &count{target: stored.TargetUID, replicas: *stored.TargetReplicas}
@@ -116,6 +119,12 @@ func restoredState(a *v1alpha1.AutoScaler, now time.Time) *state {
 		s.shadow = &count{target: shadow.TargetUID, replicas: shadow.Replicas, at: shadow.Time.Time}
 	}
 	return s
+}
+
+// suspend forgets the demand that was seen before the Deployment was scaled to 0, so that whoever
+// resumes it keeps their count for a full window.
+func (s *state) suspend() {
+	s.memory = scaling.Memory{Target: s.memory.Target, LastDown: s.memory.LastDown}
 }
 
 // scaled records a write that succeeded.

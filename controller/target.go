@@ -69,6 +69,9 @@ func (r *Reconciler) findTarget(ctx context.Context, e *evaluation) (bool, error
 	}
 	t.uid, t.created, t.selector = d.UID, d.CreationTimestamp.Time, d.Spec.Selector
 	t.replicas, t.ready = replicas(&d), d.Status.ReadyReplicas
+	if t.replicas == 0 {
+		e.state.suspend()
+	}
 	managers := binding.ReplicaManagers(&d)
 	t.scaledByUs, t.unowned = scaledByUs(&d), len(managers) == 0
 	t.setBy = slices.DeleteFunc(managers, func(name string) bool { return name == FieldManager })
