@@ -160,8 +160,10 @@ func (s *state) recoverWrite(e *evaluation) {
 	}
 	s.unconfirmed = nil
 	// The API server records no manager of a /scale write where a server-side apply had left the
-	// count out. An unowned 1 may also be its default after an apply that removed the count.
-	ours := e.target.scaledByUs || e.target.unowned && e.target.replicas > 1
+	// count out. Such a write is ours only if the guard has kept everybody else out. An unowned 1 may
+	// also be the API server's default after an apply that removed the count.
+	guarded := s.baseline != nil && e.mayWrite() && !e.mayHaveBeenInactive()
+	ours := e.target.scaledByUs || guarded && e.target.unowned && e.target.replicas > 1
 	if before.target != e.target.uid || !ours {
 		return
 	}
