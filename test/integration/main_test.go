@@ -19,6 +19,7 @@ import (
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/utils/clock"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/log/zap"
@@ -83,13 +84,21 @@ func serveWebhooks(ctx context.Context) error {
 	authenticator := webhook.NewAuthenticator(operator, "autoscale-operator", false)
 	for path, hook := range map[string]http.Handler{
 		webhook.AutoScalerPath:    &replicas{handlers: []http.Handler{replica(), replica()}},
-		webhook.DefaulterPath:     &replicas{handlers: []http.Handler{&admission.Webhook{Handler: &webhook.AutoScalerDefaulter{}}}},
+		webhook.DefaulterPath:     &replicas{handlers: []http.Handler{&admission.Webhook{Handler: admission.HandlerFunc(setDefaults)}}},
 		webhook.MetricProfilePath: admission.WithValidator(env.Scheme, &webhook.MetricProfileValidator{Endpoints: []string{"main"}, Cached: cached}),
 	} {
 		server.Register("/{secret}"+path, authenticator.Handler(hook))
 	}
 	go func() { utilruntime.Must(server.Start(ctx)) }()
 	return nil
+}
+
+// platformDefaults are nil unless a test sets them.
+var platformDefaults atomic.Pointer[v1alpha1.Defaults]
+
+func setDefaults(ctx context.Context, req admission.Request) admission.Response {
+	defaulter := webhook.AutoScalerDefaulter{Defaults: ptr.Deref(platformDefaults.Load(), v1alpha1.Defaults{})}
+	return defaulter.Handle(ctx, req)
 }
 
 // replicas serves requests round-robin unless operatorDown is set.
