@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"net/http"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
@@ -26,6 +27,13 @@ func (d *AutoScalerDefaulter) Handle(_ context.Context, req admission.Request) a
 	if object == nil || object.deleted {
 		return admission.Allowed("") // the schema reports errors
 	}
+	// This is the only webhook that runs before the schema, whose errors do not say how to write a number.
+	if errs := v1alpha1.UnquotedFractions(object.specJSON); len(errs) > 0 {
+		status := apierrors.NewInvalid(v1alpha1.GroupVersion.WithKind("AutoScaler").GroupKind(), req.Name, errs).Status()
+		response := admission.Denied("")
+		response.Result = &status
+		return response
+	}
 	defaults, err := d.platformDefaults()
 	if err != nil {
 		return admission.Errored(http.StatusInternalServerError, err)
@@ -39,7 +47,7 @@ func (d *AutoScalerDefaulter) Handle(_ context.Context, req admission.Request) a
 	if err != nil {
 		return admission.Errored(http.StatusInternalServerError, err)
 	}
-	return admission.PatchResponseFromRaw(before, after)
+	return admission.PatchResponseFromRaw(before, after).WithWarnings(v1alpha1.NumberHints(object.specJSON)...)
 }
 
 // platformDefaults returns the fields that are stored in an AutoScaler that sets none of them.
