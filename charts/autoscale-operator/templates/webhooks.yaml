@@ -27,16 +27,40 @@ webhooks:
     operations: [CREATE, UPDATE]
     resources: [autoscalers]
   matchConditions:
-  - name: spec-changes
-    expression: >-
-      request.operation == 'CREATE' ||
-      !has(object.metadata.deletionTimestamp) && has(object.spec) &&
-      (!has(oldObject.spec) || object.spec != oldObject.spec)
+  {{- include "autoscale-operator.webhook.autoScalerChanges" . | nindent 2 }}
   matchPolicy: Equivalent
   # With Ignore, an AutoScaler could be stored without the platform's defaults.
   failurePolicy: {{ .Values.webhook.failurePolicy }}
   # A later webhook may add fields that need defaults.
   reinvocationPolicy: IfNeeded
+  sideEffects: None
+  admissionReviewVersions: [v1]
+  timeoutSeconds: {{ .Values.webhook.timeoutSeconds }}
+# Puts back the stored defaults that an unchanged manifest leaves out. It fails open, so that
+# kubectl replace works while the operator is down.
+- name: stored-defaults.autoscalers.autoscale.example.com
+  {{- include "autoscale-operator.namespaceSelector" . | nindent 2 }}
+  clientConfig:
+    {{- with include "autoscale-operator.caBundle" . }}
+    caBundle: {{ . }}
+    {{- end }}
+    service:
+      name: {{ include "autoscale-operator.fullname" . }}-webhook
+      namespace: {{ .Release.Namespace }}
+      port: 443
+      path: /{{ include "autoscale-operator.webhookSecret" . }}/mutate-autoscale-example-com-v1alpha1-autoscaler
+  rules:
+  - apiGroups: [autoscale.example.com]
+    apiVersions: [v1alpha1]
+    operations: [UPDATE]
+    resources: [autoscalers]
+  matchConditions:
+  - name: only-omits-defaults
+    expression: >-
+      {{- include "autoscale-operator.webhook.specChanges" . | nindent 6 }} &&
+      {{- include "autoscale-operator.webhook.onlyOmitsDefaults" . | nindent 6 }}
+  matchPolicy: Equivalent
+  failurePolicy: Ignore
   sideEffects: None
   admissionReviewVersions: [v1]
   timeoutSeconds: {{ .Values.webhook.timeoutSeconds }}
@@ -66,11 +90,8 @@ webhooks:
     apiVersions: [v1alpha1]
     operations: [CREATE, UPDATE]
     resources: [autoscalers]
-  matchConditions: &specChanges
-  - name: spec-changes
-    expression: >-
-      request.operation == 'CREATE' ||
-      !has(object.metadata.deletionTimestamp) && object.spec != oldObject.spec
+  matchConditions:
+  {{- include "autoscale-operator.webhook.autoScalerChanges" . | nindent 2 }}
   matchPolicy: Equivalent
   failurePolicy: {{ .Values.webhook.failurePolicy }}
   # It writes a ScaleBinding, except on a dry run.
@@ -92,7 +113,11 @@ webhooks:
     apiVersions: [v1alpha1]
     operations: [CREATE, UPDATE]
     resources: [metricprofiles]
-  matchConditions: *specChanges
+  matchConditions:
+  - name: spec-changes
+    expression: >-
+      request.operation == 'CREATE' ||
+      {{- include "autoscale-operator.webhook.specChanges" . | nindent 6 }}
   matchPolicy: Equivalent
   failurePolicy: {{ .Values.webhook.failurePolicy }}
   sideEffects: None
