@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -288,8 +289,19 @@ func (r *reader) disaster() {
 		assert.Equal(r, a.Status.TargetUID, r.binding().Spec.TargetUID)
 	}
 	r.manage(service)
+	// The waiter comes first by name. It breaks a rule and the limit, as if those had become stricter.
+	waiter := builders.MakeAutoScaler(r.namespace, "a-waiter").Target(service).ClaimPolicy(v1alpha1.ClaimWait).Metric("request-rate", qps, "100").Obj()
+	waiter.Spec.MaxReplicas = v1alpha1.DefaultLimits.MaxReplicas + 1
+	require.Eventually(r, func() bool { return time.Since(r.binding().CreationTimestamp.Time) > 2*time.Second }, waitTimeout, waitInterval,
+		"the owner must be older in whole seconds")
+	require.NoError(r, r.user.Create(r.Context(), waiter, client.FieldOwner("autoscale-restore")))
 	r.follow("disaster-recovery")
 	isOwned()
+	r.awaitReason(waiter.Name, v1alpha1.ConditionBound, "False WaitingForRelease", "the waiter is restored as a waiter")
+	var restored v1alpha1.AutoScaler
+	require.NoError(r, r.get(&restored, waiter.Name))
+	assert.NotEqual(r, waiter.UID, restored.UID)
+	assert.Equal(r, waiter.Spec, restored.Spec)
 
 	old := r.binding()
 	r.clear()

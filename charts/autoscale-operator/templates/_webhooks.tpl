@@ -21,11 +21,19 @@ oldObject.spec.all(f, f == 'behavior' || f in object.spec || f in ['pollInterval
 !{{ $managers }}.exists(m, ('f:' + f) in m.?fieldsV1[?'f:spec'][?'f:behavior'].orValue({})))
 {{- end -}}
 
+{{- /* A create is the restore of a backup, which today's limits, rules and defaults must not change. Only a
+user who could turn the webhooks off anyway may ask for that. */ -}}
+{{- define "autoscale-operator.webhook.restores" -}}
+request.options.?fieldManager.orValue('') == 'autoscale-restore' &&
+authorizer.group('admissionregistration.k8s.io').resource('validatingwebhookconfigurations').name('{{ include "autoscale-operator.fullname" . }}').check('update').allowed()
+{{- end -}}
+
 {{- /* The match condition of the AutoScaler webhooks that fail closed. */ -}}
 {{- define "autoscale-operator.webhook.autoScalerChanges" -}}
 - name: spec-changes
   expression: >-
-    request.operation == 'CREATE' ||
+    request.operation == 'CREATE' ? !(
+    {{- include "autoscale-operator.webhook.restores" . | nindent 4 }}) :
     {{- include "autoscale-operator.webhook.specChanges" . | nindent 4 }} && !(
     {{- include "autoscale-operator.webhook.onlyOmitsDefaults" . | nindent 4 }})
 {{- end -}}

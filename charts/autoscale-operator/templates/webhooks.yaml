@@ -116,7 +116,8 @@ webhooks:
   matchConditions:
   - name: spec-changes
     expression: >-
-      request.operation == 'CREATE' ||
+      request.operation == 'CREATE' ? !(
+      {{- include "autoscale-operator.webhook.restores" . | nindent 6 }}) :
       {{- include "autoscale-operator.webhook.specChanges" . | nindent 6 }}
   matchPolicy: Equivalent
   failurePolicy: {{ .Values.webhook.failurePolicy }}
