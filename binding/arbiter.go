@@ -38,6 +38,8 @@ type ArbiterOptions struct {
 	// IsValid reports whether the controller can evaluate an AutoScaler. An invalid one does not
 	// wait for a count, and loses a claim that was never confirmed.
 	IsValid func(a *v1alpha1.AutoScaler) bool
+	// PreviousLeader is nil without leader election.
+	PreviousLeader func() PreviousLeader
 }
 
 // Claimant is an AutoScaler that asks for the replica count of a Deployment.

@@ -40,10 +40,14 @@ func (a *Arbiter) Verify(ctx context.Context, o Ownership) error {
 
 // Confirm allows the owner to write the count of the Deployment with this UID, and sets the guard.
 // Before that it looks live for another replica manager, which may have been created after the
-// claim, and returns a *ManagerError if there is one. The binding may come from a cache.
+// claim, and returns a *ManagerError if there is one. Right after a change of the leader it may return a
+// *TooEarlyError. The binding may come from a cache.
 func (a *Arbiter) Confirm(ctx context.Context, b *v1alpha1.ScaleBinding, target types.UID, guard v1alpha1.GuardState) (*v1alpha1.ScaleBinding, error) {
 	if b.Confirmed(target) {
 		return a.Update(ctx, b, b.Phase(), guard, "")
+	}
+	if err := a.checkEarlierWrites(b); err != nil {
+		return nil, err
 	}
 	if err := a.Managers.FindLive(ctx, b.Namespace, b.Spec.TargetRef.Name); err != nil {
 		return nil, err

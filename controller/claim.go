@@ -37,7 +37,11 @@ func (r *Reconciler) ensureClaim(ctx context.Context, e *evaluation) (bool, erro
 	}
 	err := r.confirm(ctx, e)
 	var manager *binding.ManagerError
+	var early *binding.TooEarlyError
 	switch {
+	case errors.As(err, &early):
+		e.unchanged, e.requeueAfter = true, early.Wait
+		return true, nil
 	case errors.As(err, &manager) && c.binding != nil:
 		// Open the guard, so that the other autoscaler can go on.
 		_, conflict := r.Arbiter.Update(ctx, c.binding, v1alpha1.PhaseContended, v1alpha1.GuardOpen,

@@ -5,29 +5,37 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/keymutex"
 )
 
-// writeDeadline bounds a scale write, from its last check to its answer. It is shorter than
-// the time between two leaders, so that no write of the earlier one is under way when the
-// next one confirms an owner.
-const writeDeadline = 4 * time.Second
-
-// claimDeadline bounds the other holders of a lock, so that one hanging request does not
-// stop all Deployments that share it.
+// claimDeadline bounds the requests that are made under a lock, except for the scale write itself.
 const claimDeadline = 15 * time.Second
 
-// targetLocks keep a scale write and a change of the owner of the same Deployment apart. The
-// zero value is ready.
+// targetLocks keep a scale write and a change of the owner of the same Deployment apart. Deployments
+// share no lock, because a write may take binding.WriteTimeout. The zero value is ready.
 type targetLocks struct {
-	once  sync.Once
-	locks keymutex.KeyMutex
+	mu sync.Mutex
+	// held has a channel for each locked Deployment, which is closed when it is unlocked.
+	held map[types.NamespacedName]chan struct{}
 }
 
 // lock returns the function that unlocks.
 func (t *targetLocks) lock(target types.NamespacedName) (unlock func()) {
-	t.once.Do(func() { t.locks = keymutex.NewHashed(1024) })
-	key := target.String()
-	t.locks.LockKey(key)
-	return func() { _ = t.locks.UnlockKey(key) }
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for t.held[target] != nil {
+		unlocked := t.held[target]
+		t.mu.Unlock()
+		<-unlocked
+		t.mu.Lock()
+	}
+	if t.held == nil {
+		t.held = map[types.NamespacedName]chan struct{}{}
+	}
+	t.held[target] = make(chan struct{})
+	return func() {
+		t.mu.Lock()
+		defer t.mu.Unlock()
+		close(t.held[target])
+		delete(t.held, target)
+	}
 }

@@ -61,41 +61,49 @@ func (r *Reconciler) scale(ctx context.Context, e *evaluation) (bool, error) {
 	return true, nil
 }
 
-// writeScale writes the count if the facts of the decision are still true: the AutoScaler's
-// spec, the Deployment with its count (live) and the owner (live). The API server checks UID and
+// writeScale writes the count if the facts of the decision are still true. The API server checks UID and
 // resourceVersion once more. Otherwise the decision is dropped and never applied to other facts.
 // It returns the Deployment's resourceVersion.
 func (r *Reconciler) writeScale(ctx context.Context, e *evaluation, replicas int32) (version string, err error) {
 	defer r.locks.lock(e.target.key)()
-	ctx, cancel := context.WithTimeout(ctx, writeDeadline)
-	defer cancel()
-	var latest v1alpha1.AutoScaler
-	if err := r.Client.Get(ctx, client.ObjectKeyFromObject(e.autoScaler), &latest); err != nil {
-		return "", err
-	}
-	if latest.UID != e.autoScaler.UID || latest.Generation != e.autoScaler.Generation {
-		return "", staleError("the AutoScaler's spec changed")
-	}
 	deployment := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: e.target.key.Namespace, Name: e.target.key.Name}}
-	var scale autoscalingv1.Scale
-	if err := r.Client.SubResource("scale").Get(ctx, deployment, &scale); err != nil {
-		return "", err
-	}
-	switch {
-	case scale.UID != e.target.uid:
-		return "", staleError("the Deployment was replaced")
-	case scale.Spec.Replicas != e.target.replicas:
-		return "", staleError("the replica count was changed")
-	}
-	// Last, because the next owner may have written the count that was just read.
-	if err := r.Arbiter.Verify(ctx, *e.claim.ownership); err != nil {
+	scale, err := r.verifiedScale(ctx, e, deployment)
+	if err != nil {
 		return "", err
 	}
 	scale.Spec.Replicas = replicas
 	// The write may succeed without an answer. managedFields tell at the next evaluation.
 	e.state.unconfirmed = &count{target: e.target.uid, replicas: e.target.replicas}
-	err = r.Client.SubResource("scale").Update(ctx, deployment, client.WithSubResourceBody(&scale), client.FieldOwner(FieldManager))
+	ctx, cancel := context.WithTimeout(ctx, binding.WriteTimeout)
+	defer cancel()
+	err = r.Client.SubResource("scale").Update(ctx, deployment, client.WithSubResourceBody(scale), client.FieldOwner(FieldManager))
 	return scale.ResourceVersion, err
+}
+
+// verifiedScale returns the Deployment's scale if the AutoScaler's spec, the Deployment with its count
+// (live) and the owner (live) are those of the decision.
+func (r *Reconciler) verifiedScale(ctx context.Context, e *evaluation, deployment *appsv1.Deployment) (*autoscalingv1.Scale, error) {
+	ctx, cancel := context.WithTimeout(ctx, claimDeadline)
+	defer cancel()
+	var latest v1alpha1.AutoScaler
+	if err := r.Client.Get(ctx, client.ObjectKeyFromObject(e.autoScaler), &latest); err != nil {
+		return nil, err
+	}
+	if latest.UID != e.autoScaler.UID || latest.Generation != e.autoScaler.Generation {
+		return nil, staleError("the AutoScaler's spec changed")
+	}
+	var scale autoscalingv1.Scale
+	if err := r.Client.SubResource("scale").Get(ctx, deployment, &scale); err != nil {
+		return nil, err
+	}
+	switch {
+	case scale.UID != e.target.uid:
+		return nil, staleError("the Deployment was replaced")
+	case scale.Spec.Replicas != e.target.replicas:
+		return nil, staleError("the replica count was changed")
+	}
+	// Last, because the next owner may have written the count that was just read.
+	return &scale, r.Arbiter.Verify(ctx, *e.claim.ownership)
 }
 
 // staleError says that a decision came too late.

@@ -5,7 +5,6 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"slices"
-	"time"
 	"unique"
 
 	cmapi "github.com/cert-manager/cert-manager/pkg/apis/certmanager/v1"
@@ -22,9 +21,11 @@ import (
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
+	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/leaderelection"
 	"sigs.k8s.io/controller-runtime/pkg/metrics/filters"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
@@ -58,26 +59,28 @@ func newOperator(restConfig *rest.Config, o *options, cfg *config.Config) (*oper
 	if err != nil {
 		return nil, err
 	}
-	if p.mgr, err = ctrl.NewManager(restConfig, p.managerOptions(clientCA)); err != nil {
+	leader := &lease{clock: clock.RealClock{}}
+	if p.mgr, err = ctrl.NewManager(restConfig, p.managerOptions(clientCA, leader)); err != nil {
+		return nil, err
+	}
+	// The lock records its events through the manager, so it is created after that.
+	leader.Interface, err = leaderelection.NewResourceLock(rest.CopyConfig(restConfig), p.mgr, leaderelection.Options{
+		LeaderElection: o.leaderElect, LeaderElectionID: controller.FieldManager, LeaderElectionNamespace: o.namespace, RenewDeadline: renewDeadline,
+	})
+	if err != nil {
 		return nil, err
 	}
 	if p.clientset, err = kubernetes.NewForConfigAndClient(restConfig, p.mgr.GetHTTPClient()); err != nil {
 		return nil, err
 	}
-	err = p.addArbiter()
-	return p, err
+	if err := p.addArbiter(); err != nil {
+		return nil, err
+	}
+	p.arbiter.PreviousLeader = leader.previousLeader
+	return p, nil
 }
 
-// Durations of the leader's lease. A leader that cannot renew it stops at most 19.5 s after the last
-// renewal: renewDeadline/2 (the response to that) + retryPeriod + renewDeadline + renewDeadline (releasing
-// the lease). The rest of leaseDuration is for writes that have not ended (docs/ownership.md, I3).
-const (
-	leaseDuration = 25 * time.Second
-	renewDeadline = 7 * time.Second
-	retryPeriod   = 2 * time.Second
-)
-
-func (p *operator) managerOptions(clientCA *x509.CertPool) ctrl.Options {
+func (p *operator) managerOptions(clientCA *x509.CertPool, leader *lease) ctrl.Options {
 	o := p.options
 	ownWebhooks := cache.ByObject{Field: apifields.OneTermEqualSelector(metav1.ObjectNameField, o.webhookConfigurations)}
 	return ctrl.Options{
@@ -93,17 +96,17 @@ func (p *operator) managerOptions(clientCA *x509.CertPool) ctrl.Options {
 				&admissionv1.MutatingWebhookConfiguration{}:   ownWebhooks,
 			},
 		},
-		Metrics:                       p.metricsOptions(),
-		HealthProbeBindAddress:        "0", // see probes
-		WebhookServer:                 webhook.NewServer(o.webhookPort, p.webhookTLS(clientCA)),
-		LeaderElection:                o.leaderElect,
-		LeaderElectionID:              controller.FieldManager,
-		LeaderElectionNamespace:       o.namespace,
-		LeaderElectionReleaseOnCancel: true,
-		LeaseDuration:                 new(leaseDuration),
-		RenewDeadline:                 new(renewDeadline),
-		RetryPeriod:                   new(retryPeriod),
-		GracefulShutdownTimeout:       &o.gracefulShutdown,
+		Metrics:                             p.metricsOptions(),
+		HealthProbeBindAddress:              "0", // see probes
+		WebhookServer:                       webhook.NewServer(o.webhookPort, p.webhookTLS(clientCA)),
+		LeaderElection:                      o.leaderElect,
+		LeaderElectionID:                    controller.FieldManager,
+		LeaderElectionResourceLockInterface: leader,
+		LeaderElectionReleaseOnCancel:       true,
+		LeaseDuration:                       new(leaseDuration),
+		RenewDeadline:                       new(renewDeadline),
+		RetryPeriod:                         new(retryPeriod),
+		GracefulShutdownTimeout:             &o.gracefulShutdown,
 	}
 }
 

@@ -16,12 +16,16 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	admissionv1 "k8s.io/api/admissionregistration/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/test/builders"
 	"example.com/platform/autoscale-operator/test/env"
 	"example.com/platform/autoscale-operator/test/env/install"
 	"example.com/platform/autoscale-operator/test/fixture"
@@ -62,7 +66,7 @@ func leaseProxy(t *testing.T, e *env.Env, cut *atomic.Bool) (kubeconfig string) 
 	return kubeconfig
 }
 
-// The gap lets in-flight writes finish. See invariant I3 in docs/ownership.md.
+// The gap and the wait for a new owner let writes finish that are under way. See invariant I3 in docs/ownership.md.
 func TestALeaderThatCannotRenewItsLeaseEndsFiveSecondsBeforeTheNextOneStarts(t *testing.T) {
 	t.Parallel()
 	e := env.New(t, env.Own(), env.Webhooks())
@@ -93,4 +97,17 @@ func TestALeaderThatCannotRenewItsLeaseEndsFiveSecondsBeforeTheNextOneStarts(t *
 
 	t.Logf("after the last renewal the leader ended in %.1f s, and the next one started in %.1f s", ended.Sub(renewed).Seconds(), started.Sub(renewed).Seconds())
 	assert.GreaterOrEqual(t, started.Sub(ended), 5*time.Second)
+
+	// Only the first leader served the webhooks.
+	require.NoError(t, e.Client.DeleteAllOf(t.Context(), &admissionv1.ValidatingWebhookConfiguration{}))
+	require.NoError(t, e.Client.DeleteAllOf(t.Context(), &admissionv1.MutatingWebhookConfiguration{}))
+	c := newCluster(t, e)
+	require.Eventually(t, func() bool {
+		return c.user.Create(t.Context(), builders.MakeMetricProfile("probe").Obj(), client.DryRunAll) == nil &&
+			c.user.Create(t.Context(), builders.MakeAutoScaler(c.namespace, "probe").Obj(), client.DryRunAll) == nil
+	}, waitTimeout, waitInterval)
+	c.create(builders.Deployment(c.namespace, "web", 2), c.autoscaler("web").Obj())
+	var b v1alpha1.ScaleBinding
+	require.Eventually(t, func() bool { return c.get(&b, "web") == nil && b.Phase() == v1alpha1.PhaseHeld }, 2*waitTimeout, waitInterval)
+	assert.GreaterOrEqual(t, time.Since(ended), binding.WriteTimeout, "a new owner was confirmed while a write could be under way")
 }

@@ -41,9 +41,9 @@ const (
 	profileName = "race"
 	// demand is the metric value. A targetPerReplica of demand/(n-½) yields n replicas.
 	demand = 1000
-	// minKillInterval leaves time for a killed leader's lease (25 s) to expire and for the next leader to
-	// make progress.
-	minKillInterval = 40 * time.Second
+	// minKillInterval leaves time for a killed leader's lease (25 s) to expire, for its writes to end
+	// (30 s), and for the next leader to make progress.
+	minKillInterval = 70 * time.Second
 )
 
 // testEnv is one control plane with two operators, each behind a proxy.

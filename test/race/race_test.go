@@ -32,8 +32,9 @@ const (
 	roundsEnv, seedEnv = "RACE_ROUNDS", "RACE_SEED"
 	defaultRounds      = 40
 	// roundTimeout covers the grace period of an orphaned claim (45 s), a killed leader's lease (25 s),
-	// and the next leader's first evaluations with backoff, doubled for slow machines.
-	roundTimeout = 3 * time.Minute
+	// the wait for its writes (30 s), and the next leader's first evaluations with backoff, doubled for
+	// slow machines.
+	roundTimeout = 4 * time.Minute
 	// maxFailures is the number of failed rounds that aborts the run.
 	maxFailures = 5
 )
