@@ -13,6 +13,8 @@ const WriteTimeout = 35 * time.Second
 
 // PreviousLeader is what the leader knows of the one before it. The zero value means that there was none.
 type PreviousLeader struct {
+	// LastSeen is when it last renewed or released the lease.
+	LastSeen time.Time
 	// WritesEnd is when the API server has carried out or given up all of its writes.
 	WritesEnd time.Time
 }

@@ -36,6 +36,8 @@ type state struct {
 	// restored yet.
 	owned      int32
 	contention *v1alpha1.Contention
+	// fromStatus: baseline and owned come from the status, and were not compared with the Deployment yet.
+	fromStatus bool
 
 	// sampled has the value of each metric's sample, and the count at its time.
 	sampled [scaling.MaxMetrics]struct {
@@ -96,7 +98,7 @@ func nameOf(a *v1alpha1.AutoScaler) types.NamespacedName {
 // restoredState is the state after a restart.
 func restoredState(a *v1alpha1.AutoScaler, now time.Time) *state {
 	stored := &a.Status
-	s := &state{uid: a.UID, memory: spec.Memory(a, now), contention: stored.Contention.DeepCopy()}
+	s := &state{uid: a.UID, memory: spec.Memory(a, now), contention: stored.Contention.DeepCopy(), fromStatus: true}
 	if f := stored.Forecast; f != nil {
 		s.forecast = forecastState{
 			lookahead: time.Duration(f.LookaheadSeconds) * time.Second,

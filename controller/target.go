@@ -34,6 +34,8 @@ type target struct {
 	selector *metav1.LabelSelector
 	// scaledByUs: the last change of the replica count was a /scale write of ours.
 	scaledByUs bool
+	// scaledByOthers: it was a /scale write of somebody else, such as kubectl scale.
+	scaledByOthers bool
 	// unowned: no field manager owns the replica count.
 	unowned bool
 	// setBy names the other field managers that own the replica count.
@@ -57,6 +59,7 @@ func (r *Reconciler) findTarget(ctx context.Context, e *evaluation) (bool, error
 	}
 	if t.missing != "" {
 		r.unsubscribe(nameOf(e.autoScaler))
+		r.checkStoredCount(e)
 		e.state.contention = nil
 		return true, nil
 	}
@@ -74,12 +77,14 @@ func (r *Reconciler) findTarget(ctx context.Context, e *evaluation) (bool, error
 	}
 	managers := binding.ReplicaManagers(&d)
 	t.scaledByUs, t.unowned = scaledByUs(&d), len(managers) == 0
+	t.scaledByOthers = !t.scaledByUs && slices.ContainsFunc(d.ManagedFields, isScaleWrite)
 	t.setBy = slices.DeleteFunc(managers, func(name string) bool { return name == FieldManager })
 	for _, c := range d.Status.Conditions {
 		if c.Type == appsv1.DeploymentReplicaFailure && c.Status == corev1.ConditionTrue {
 			t.failure = c.Message
 		}
 	}
+	r.checkStoredCount(e)
 	if known := e.state.baseline; e.autoScaler.Status.TargetUID != t.uid && (known == nil || known.target != t.uid) {
 		e.state.contention = nil // of another Deployment
 	}
@@ -90,8 +95,12 @@ func (r *Reconciler) findTarget(ctx context.Context, e *evaluation) (bool, error
 // A later change by anyone else removes the field from that entry.
 func scaledByUs(d *appsv1.Deployment) bool {
 	return slices.ContainsFunc(d.ManagedFields, func(f metav1.ManagedFieldsEntry) bool {
-		return f.Manager == FieldManager && f.Subresource == "scale" && binding.OwnsReplicas(&f)
+		return f.Manager == FieldManager && isScaleWrite(f)
 	})
+}
+
+func isScaleWrite(f metav1.ManagedFieldsEntry) bool {
+	return f.Subresource == "scale" && binding.OwnsReplicas(&f)
 }
 
 // replicas is the count that a Deployment asks for: 1 where it names none.

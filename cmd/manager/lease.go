@@ -62,7 +62,7 @@ func (l *lease) Update(ctx context.Context, record resourcelock.LeaderElectionRe
 // succeed notes the end of the previous term. A leader that released the lease has canceled its requests.
 // One whose lease expired may have been cut off, and the API server goes on with what it had sent.
 func (l *lease) succeed(last *resourcelock.LeaderElectionRecord) {
-	l.previous = binding.PreviousLeader{}
+	l.previous = binding.PreviousLeader{LastSeen: last.RenewTime.Time}
 	if last.HolderIdentity != "" {
 		l.previous.WritesEnd = l.clock.Now().Add(binding.WriteTimeout - leaderGap)
 	}

@@ -24,8 +24,8 @@ func TestLease(t *testing.T) {
 		holder string
 		want   binding.PreviousLeader
 	}{
-		"waits for the writes of a leader whose lease expired": {"other", binding.PreviousLeader{WritesEnd: now.Add(30 * time.Second)}},
-		"does not wait for a leader that released it":          {"", binding.PreviousLeader{}},
+		"waits for the writes of a leader whose lease expired": {"other", binding.PreviousLeader{LastSeen: lastRenewal, WritesEnd: now.Add(30 * time.Second)}},
+		"does not wait for a leader that released it":          {"", binding.PreviousLeader{LastSeen: lastRenewal}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			clock := clocktesting.NewFakePassiveClock(now)
