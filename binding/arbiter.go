@@ -38,6 +38,8 @@ type ArbiterOptions struct {
 	// IsValid reports whether the controller can evaluate an AutoScaler. An invalid one does not
 	// wait for a count, and loses a claim that was never confirmed.
 	IsValid func(a *v1alpha1.AutoScaler) bool
+	// Departed is Managers.Departed, or nil.
+	Departed func(namespace, target string) *ManagerError
 	// PreviousLeader is nil without leader election.
 	PreviousLeader func() PreviousLeader
 }
@@ -177,7 +179,7 @@ func (a *Arbiter) take(ctx context.Context, b *v1alpha1.ScaleBinding, c Claimant
 
 func (a *Arbiter) setOwner(b *v1alpha1.ScaleBinding, c Claimant) {
 	b.Spec = v1alpha1.ScaleBindingSpec{
-		TargetRef: b.Spec.TargetRef, Epoch: b.Spec.Epoch + 1, Guard: v1alpha1.GuardOpen,
+		TargetRef: b.Spec.TargetRef, Epoch: b.Spec.Epoch + 1, Guard: v1alpha1.GuardOpen, Predecessor: b.Spec.Predecessor,
 		OwnerRef: &v1alpha1.OwnerReference{Name: c.Name}, OwnerUID: c.UID,
 		ClaimedBy: c.User, ClaimedAt: new(metav1.NewTime(a.Clock.Now())),
 	}

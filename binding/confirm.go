@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 )
@@ -58,6 +59,9 @@ func (a *Arbiter) Confirm(ctx context.Context, b *v1alpha1.ScaleBinding, target 
 	}
 	next := b.DeepCopy()
 	next.Spec.TargetUID = target
+	if b.Spec.TargetUID == "" && a.Departed != nil {
+		next.Spec.Predecessor = latestPredecessor(b.Spec.Predecessor, a.Departed(b.Namespace, b.Spec.TargetRef.Name))
+	}
 	return a.update(ctx, b, next, v1alpha1.PhaseHeld, guard, reason)
 }
 
@@ -71,7 +75,7 @@ func (a *Arbiter) update(ctx context.Context, b, next *v1alpha1.ScaleBinding, ph
 	if b.Closed() != (guard == v1alpha1.GuardClosed) {
 		next.Spec.Guard = guard
 	}
-	if next.Spec.TargetUID != b.Spec.TargetUID || next.Spec.Guard != b.Spec.Guard {
+	if next.Spec.TargetUID != b.Spec.TargetUID || next.Spec.Guard != b.Spec.Guard || !ptr.Equal(next.Spec.Predecessor, b.Spec.Predecessor) {
 		if err := a.Writer.Update(ctx, next); err != nil {
 			return nil, err
 		}
@@ -104,7 +108,7 @@ func (a *Arbiter) ReleaseStale(ctx context.Context, namespace, target string, ow
 		return a.graceLeft(b), nil
 	}
 	reason := fmt.Sprintf("released: AutoScaler %s was deleted, or no longer asks for the Deployment", b.Spec.OwnerRef.Name)
-	b.Spec = v1alpha1.ScaleBindingSpec{TargetRef: b.Spec.TargetRef, Epoch: b.Spec.Epoch + 1, Guard: v1alpha1.GuardOpen}
+	b.Spec = v1alpha1.ScaleBindingSpec{TargetRef: b.Spec.TargetRef, Epoch: b.Spec.Epoch + 1, Guard: v1alpha1.GuardOpen, Predecessor: b.Spec.Predecessor}
 	if err := a.Writer.Update(ctx, b); err != nil {
 		return 0, err
 	}

@@ -15,6 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	utilcache "k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/pager"
 	"k8s.io/utils/lru"
@@ -35,6 +36,8 @@ type Managers struct {
 	kinds []*managerKind
 	// reported are the objects whose targets are invalid and were logged.
 	reported *lru.Cache
+	// departed has the last *ManagerError of each Deployment whose manager is gone.
+	departed *utilcache.LRUExpireCache
 
 	mu        sync.RWMutex // guards what follows, and the state of the kinds
 	listeners []func(namespace, target string)
@@ -58,7 +61,7 @@ type ManagersOptions struct {
 // NewManagers compiles the registered kinds. The error has every mistake in them.
 func NewManagers(o ManagersOptions) (*Managers, error) {
 	o.Interval = cmp.Or(o.Interval, 10*time.Second)
-	m := &Managers{options: o, reported: lru.New(1000)}
+	m := &Managers{options: o, reported: lru.New(1000), departed: utilcache.NewLRUExpireCache(maxDepartures)}
 	programs, err := compileManagers(o.Registered)
 	if err != nil {
 		return nil, err
@@ -67,7 +70,7 @@ func NewManagers(o ManagersOptions) (*Managers, error) {
 		m.kinds = append(m.kinds, registeredKind(&o.Registered[i], programs[i]))
 	}
 	m.kinds = append(m.kinds, &managerKind{
-		GroupVersionKind: autoscalingv2.SchemeGroupVersion.WithKind(HPAKind), resource: "hpa",
+		GroupVersionKind: autoscalingv2.SchemeGroupVersion.WithKind(HPAKind), resource: hpaResource,
 		newList: func() client.ObjectList { return &autoscalingv2.HorizontalPodAutoscalerList{} },
 		targets: func(_ context.Context, obj client.Object) ([]string, error) { return IndexHPA(obj), nil },
 		cached:  o.Cached, hasSynced: func() bool { return true },

@@ -89,8 +89,12 @@ func (m *Managers) watch(ctx context.Context, k *managerKind, objects cache.Cach
 	obj := &unstructured.Unstructured{}
 	obj.SetGroupVersionKind(k.GroupVersionKind)
 	informer, err := objects.GetInformer(ctx, obj, cache.BlockUntilSynced(false))
+	targets := func(obj client.Object) []string { return reducedTargets(obj) }
 	if err == nil {
-		err = objects.IndexField(ctx, obj, ManagerTarget, func(obj client.Object) []string { return reducedTargets(obj) })
+		err = objects.IndexField(ctx, obj, ManagerTarget, targets)
+	}
+	if err == nil {
+		_, err = informer.AddEventHandler(m.departureHandler(k, targets))
 	}
 	if err == nil {
 		_, err = informer.AddEventHandler(toolscache.ResourceEventHandlerFuncs{

@@ -43,10 +43,7 @@ func (r *Reconciler) ensureClaim(ctx context.Context, e *evaluation) (bool, erro
 		e.unchanged, e.requeueAfter = true, early.Wait
 		return true, nil
 	case errors.As(err, &manager) && c.binding != nil:
-		// Open the guard, so that the other autoscaler can go on.
-		_, conflict := r.Arbiter.Update(ctx, c.binding, v1alpha1.PhaseContended, v1alpha1.GuardOpen,
-			fmt.Sprintf("%s %s targets the Deployment too", manager.Kind, manager.Name))
-		if conflict != nil {
+		if _, conflict := r.Arbiter.Yield(ctx, c.binding, manager); conflict != nil {
 			return true, conflict
 		}
 	case manager != nil, isHeld(err):

@@ -69,7 +69,11 @@ func entryOf(b *v1alpha1.ScaleBinding) string {
 	if b.DecodeError != "" || !b.Closed() || b.Spec.OwnerRef == nil {
 		return ""
 	}
-	return v1alpha1.HeldEntry(b.Name, b.Spec.OwnerRef.Name)
+	entry := v1alpha1.HeldEntry(b.Name, b.Spec.OwnerRef.Name)
+	if p := b.Spec.Predecessor; p != nil {
+		entry += b.Name + "<" + p.Resource + ":" + p.Name + "/"
+	}
+	return entry
 }
 
 // indexChange has the writes that bring a namespace's ScaleGuards up to date.

@@ -88,6 +88,25 @@ type ScaleBindingSpec struct {
 	// Open, the default, while the operator does not change the count either, as during a pause.
 	// +optional
 	Guard GuardState `json:"guard,omitempty"`
+	// predecessor is the HorizontalPodAutoscaler or other replica manager from which an AutoScaler
+	// took over. The guard admits it again, so that the takeover can be rolled back.
+	// +optional
+	Predecessor *ManagerReference `json:"predecessor,omitempty"`
+}
+
+// ManagerReference names a replica manager of the binding's namespace.
+type ManagerReference struct {
+	// resource is "hpa", or the plural name and group of a registered manager, such as
+	// "scaledobjects.keda.sh".
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=317
+	// +required
+	Resource string `json:"resource"`
+	// name of the object.
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	// +required
+	Name string `json:"name"`
 }
 
 // GuardState is whether others may change a replica count.

@@ -39,14 +39,15 @@ type ScaleGuardList struct {
 
 // ScaleGuardSpec is a list in one string, which CEL searches faster than a map.
 type ScaleGuardSpec struct {
-	// count is the number of entries in held.
+	// count is the number of Deployments in held.
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=350000
 	// +required
 	Count int32 `json:"count"`
 	// held has the Deployments and their AutoScalers, as "/web=/worker=queue/". The name of the
 	// AutoScaler is omitted if it is that of the Deployment. Names cannot contain "/" or "=", so
-	// "/web=" only finds that Deployment.
+	// "/web=" only finds that Deployment. The predecessor of a ScaleBinding follows its Deployment,
+	// as in "/web=/web<hpa:frontend/".
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=350000
 	// +required

@@ -76,8 +76,8 @@ func newOperator(restConfig *rest.Config, o *options, cfg *config.Config) (*oper
 	if err := p.addArbiter(); err != nil {
 		return nil, err
 	}
-	p.arbiter.PreviousLeader = leader.previousLeader
-	return p, nil
+	p.arbiter.PreviousLeader, p.arbiter.Departed = leader.previousLeader, p.managers.Departed
+	return p, p.mgr.Add(nonLeaderRunnable(func(ctx context.Context) error { return p.managers.WatchHPAs(ctx, p.mgr.GetCache()) }))
 }
 
 func (p *operator) managerOptions(clientCA *x509.CertPool, leader *lease) ctrl.Options {

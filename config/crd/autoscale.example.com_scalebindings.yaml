@@ -120,6 +120,27 @@ spec:
                 description: ownerUID is the UID of that AutoScaler; empty if the
                   binding is free.
                 type: string
+              predecessor:
+                description: |-
+                  predecessor is the HorizontalPodAutoscaler or other replica manager from which an AutoScaler
+                  took over. The guard admits it again, so that the takeover can be rolled back.
+                properties:
+                  name:
+                    description: name of the object.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  resource:
+                    description: |-
+                      resource is "hpa", or the plural name and group of a registered manager, such as
+                      "scaledobjects.keda.sh".
+                    maxLength: 317
+                    minLength: 1
+                    type: string
+                required:
+                - name
+                - resource
+                type: object
               targetRef:
                 description: targetRef is the Deployment.
                 properties:

@@ -58,7 +58,7 @@ spec:
             description: spec is the list.
             properties:
               count:
-                description: count is the number of entries in held.
+                description: count is the number of Deployments in held.
                 format: int32
                 maximum: 350000
                 minimum: 1
@@ -67,7 +67,8 @@ spec:
                 description: |-
                   held has the Deployments and their AutoScalers, as "/web=/worker=queue/". The name of the
                   AutoScaler is omitted if it is that of the Deployment. Names cannot contain "/" or "=", so
-                  "/web=" only finds that Deployment.
+                  "/web=" only finds that Deployment. The predecessor of a ScaleBinding follows its Deployment,
+                  as in "/web=/web<hpa:frontend/".
                 maxLength: 350000
                 minLength: 1
                 type: string

@@ -67,6 +67,38 @@ func fromHPA(r *release) {
 	assert.Equal(r, writes, r.scaleWrites(), "the handover must not scale")
 }
 
+func rollbackToHPA(r *release) {
+	r.upgrade("hpa=web")
+	r.scaleAsHPA(demanded)
+	r.upgrade("autoscaler=web", "claimPolicy=Wait")
+	r.awaitHeldBy("web", v1alpha1.GuardClosed)
+	assert.Contains(r, r.upgradeMustFail("autoscaler=web", "claimPolicy=Wait", "hpa=another"), "AutoScaler web holds the replica count")
+	r.rollBackToHPA()
+}
+
+func rollbackToDeletedHPA(r *release) {
+	r.upgrade("hpa=web")
+	r.scaleAsHPA(demanded)
+	r.upgrade()
+	r.upgrade("autoscaler=web")
+	r.awaitHeldBy("web", v1alpha1.GuardClosed)
+	r.rollBackToHPA()
+}
+
+// rollBackToHPA rolls back to the first revision, which has the HPA "web".
+func (r *release) rollBackToHPA() {
+	r.Helper()
+	writes := r.scaleWrites()
+
+	_, err := helm(r.T, r.Kubeconfig(), "rollback", "shop", "1", "--namespace="+r.namespace)
+
+	require.NoError(r, err)
+	assert.True(r, r.exists(&autoscalingv2.HorizontalPodAutoscaler{}, "web"))
+	require.Eventually(r, func() bool { return r.binding().Free() && r.guardHolder() == "" }, waitTimeout, 50*time.Millisecond, "released")
+	assert.Equal(r, int32(demanded), r.replicas())
+	assert.Equal(r, writes, r.scaleWrites(), "the rollback must not scale")
+}
+
 func toHPAUnpaused(r *release) {
 	r.upgrade("autoscaler=web")
 	before := r.awaitHeldBy("web", v1alpha1.GuardClosed)

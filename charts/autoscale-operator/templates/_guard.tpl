@@ -17,6 +17,12 @@ request.userInfo.username != "system:serviceaccount:{{ .Release.Namespace }}:{{ 
 params.spec.held.contains("/" + {{ . }} + "=")
 {{- end -}}
 
+{{- /* The object is the replica manager from which the holder of the Deployment took over. The cost of
+contains grows with the length of both strings, and would exceed the API server's limit. */ -}}
+{{- define "autoscale-operator.guard.isPredecessor" -}}
+params.spec.held.split("/" + {{ .deployment }} + "<{{ .resource }}:" + object.metadata.name + "/", 2).size() == 2
+{{- end -}}
+
 {{- /* The reference is to a Deployment of any version. "extensions" and the empty group are
 old names of apps. */ -}}
 {{- define "autoscale-operator.guard.deployment" -}}
@@ -98,4 +104,46 @@ spec:
     selector: {}
     parameterNotFoundAction: Allow
   validationActions: [{{ if ne .mode "Audit" }}{{ .mode }}, {{ end }}Audit]
+{{- end -}}
+
+{{- /* A policy that warns when a predecessor is created again. The policy that rejects other replica
+managers of its kind cannot, because an action applies to all validations of a policy. */ -}}
+{{- define "autoscale-operator.guard.predecessor" -}}
+{{- if ne .mode "Audit" }}
+{{- $name := printf "%s-predecessor" .name }}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: {{ $name }}
+  {{- include "autoscale-operator.guard.labels" .root | nindent 2 }}
+spec:
+  {{- include "autoscale-operator.guard.parameter" .root | nindent 2 }}
+  matchConstraints:
+    resourceRules:
+    - apiGroups: [{{ toJson .group }}]
+      apiVersions: {{ toJson .versions }}
+      operations: [CREATE]
+      resources: [{{ toJson .resource }}]
+    {{- include "autoscale-operator.guard.constraints" .root | nindent 4 }}
+  matchConditions:
+  - name: foreign
+    expression: >-
+      {{- include "autoscale-operator.guard.foreign" .root | nindent 6 }}
+  variables:
+  - name: targets
+    expression: >-
+      {{- .targets | nindent 6 }}
+  - name: returned
+    expression: >-
+      variables.targets.filter(name, {{ include "autoscale-operator.guard.isPredecessor" (dict "deployment" "name" "resource" .entry) }})
+  {{- include "autoscale-operator.guard.variables" "variables.returned[0]" | nindent 2 }}
+  validations:
+  - expression: variables.returned.size() == 0
+    messageExpression: >-
+      "AutoScaler " + variables.holder + " took over Deployment " + request.namespace + "/" + variables.returned[0] +
+      " from this " + {{ toJson .kind }} + ", and stops scaling it now. Delete one of the two"
+---
+{{ include "autoscale-operator.guard.binding" (dict "name" $name "mode" "Warn" "root" .root) }}
+{{- end }}
 {{- end -}}

@@ -224,7 +224,8 @@ spec:
   variables:
   {{- include "autoscale-operator.guard.variables" "object.spec.scaleTargetRef.name" | nindent 2 }}
   validations:
-  - expression: "false"
+  - expression: >-
+      {{ include "autoscale-operator.guard.isPredecessor" (dict "deployment" "object.spec.scaleTargetRef.name" "resource" "hpa") }}
     reason: Forbidden
     messageExpression: >-
       "spec.scaleTargetRef: AutoScaler " + variables.holder + " holds the replica count of Deployment " +
@@ -233,6 +234,10 @@ spec:
       variables.wayOut
 ---
 {{ include "autoscale-operator.guard.binding" (dict "name" (printf "%s-horizontalpodautoscalers" $guard) "mode" $horizontalPodAutoscalers "root" $) }}
+{{- include "autoscale-operator.guard.predecessor" (dict
+  "name" (printf "%s-horizontalpodautoscalers" $guard) "mode" $horizontalPodAutoscalers "root" $ "entry" "hpa"
+  "group" "autoscaling" "versions" (list "v1" "v2") "resource" "horizontalpodautoscalers" "kind" "HorizontalPodAutoscaler"
+  "targets" (printf "[object.spec.scaleTargetRef].filter(t, %s).map(t, t.name)" (include "autoscale-operator.guard.deployment" "t"))) }}
 {{- end }}
 
 {{- if ne $managers "Off" }}
@@ -266,9 +271,12 @@ spec:
     expression: >-
       request.operation == "CREATE" ? [] : [oldObject].map(object,
       {{- include "autoscale-operator.guard.names" .targets | nindent 6 }})[0]
-  - name: taken
+  - name: held
     expression: >-
       variables.targets.filter(name, !(name in variables.before) && {{ include "autoscale-operator.guard.held" "name" }})
+  - name: taken
+    expression: >-
+      variables.held.filter(name, !({{ include "autoscale-operator.guard.isPredecessor" (dict "deployment" "name" "resource" (printf "%s.%s" .resource .group)) }}))
   {{- include "autoscale-operator.guard.variables" "variables.taken[0]" | nindent 2 }}
   validations:
   - expression: variables.taken.size() == 0
@@ -280,6 +288,10 @@ spec:
       variables.wayOut
 ---
 {{ include "autoscale-operator.guard.binding" (dict "name" $name "mode" $managers "root" $) }}
+{{- include "autoscale-operator.guard.predecessor" (dict
+  "name" $name "mode" $managers "root" $ "entry" (printf "%s.%s" .resource .group)
+  "group" .group "versions" (list .version) "resource" .resource "kind" .kind
+  "targets" (include "autoscale-operator.guard.names" .targets)) }}
 {{- end }}
 {{- end }}
 ---

@@ -1,0 +1,88 @@
+package binding
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	autoscalingv2 "k8s.io/api/autoscaling/v2"
+	"k8s.io/apimachinery/pkg/types"
+	toolscache "k8s.io/client-go/tools/cache"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"example.com/platform/autoscale-operator/api/v1alpha1"
+)
+
+// A binding names the replica manager that scaled the Deployment before an AutoScaler did. The guard
+// admits that one again, so that the change that replaced it can be rolled back. Either the AutoScaler
+// has waited for it, or it was deleted shortly before.
+
+const (
+	// departureRetention is how long a deleted replica manager can still become a predecessor.
+	departureRetention = time.Hour
+	maxDepartures      = 10_000
+	hpaResource        = "hpa"
+)
+
+// Yield opens the guard of an owned binding, so that another replica manager can go on scaling.
+func (a *Arbiter) Yield(ctx context.Context, b *v1alpha1.ScaleBinding, to *ManagerError) (*v1alpha1.ScaleBinding, error) {
+	next := b.DeepCopy()
+	if b.Spec.TargetUID == "" { // the owner has not taken over yet
+		next.Spec.Predecessor = latestPredecessor(b.Spec.Predecessor, to)
+	}
+	return a.update(ctx, b, next, v1alpha1.PhaseContended, v1alpha1.GuardOpen, fmt.Sprintf("%s %s targets the Deployment too", to.Kind, to.Name))
+}
+
+// latestPredecessor returns the predecessor after a manager was seen, which may be nil. An HPA that
+// another manager has created, as KEDA does, outlives that manager, but it is not what a rollback creates.
+func latestPredecessor(known *v1alpha1.ManagerReference, seen *ManagerError) *v1alpha1.ManagerReference {
+	if seen == nil || known != nil && known.Resource != hpaResource && seen.isCreatedHPA() {
+		return known
+	}
+	return &v1alpha1.ManagerReference{Resource: seen.Resource, Name: seen.Name}
+}
+
+func (e *ManagerError) isCreatedHPA() bool { return e.Kind == HPAKind && e.CreatedBy != "" }
+
+// Departed returns the replica manager that stopped scaling a Deployment within the last hour, or nil.
+func (m *Managers) Departed(namespace, target string) *ManagerError {
+	value, _ := m.departed.Get(types.NamespacedName{Namespace: namespace, Name: target})
+	manager, _ := value.(*ManagerError)
+	return manager
+}
+
+// WatchHPAs lets Departed know of HorizontalPodAutoscalers, which are in the manager's cache.
+func (m *Managers) WatchHPAs(ctx context.Context, informers cache.Informers) error {
+	informer, err := informers.GetInformer(ctx, &autoscalingv2.HorizontalPodAutoscaler{}, cache.BlockUntilSynced(false))
+	if err != nil {
+		return err
+	}
+	_, err = informer.AddEventHandler(m.departureHandler(m.kinds[len(m.kinds)-1], IndexHPA))
+	return err
+}
+
+// departureHandler notes the Deployments that an object of a kind stops scaling.
+func (m *Managers) departureHandler(k *managerKind, targets func(client.Object) []string) toolscache.ResourceEventHandler {
+	depart := func(obj client.Object, remaining []string) {
+		for _, target := range targets(obj) {
+			known, manager := m.Departed(obj.GetNamespace(), target), k.conflict(obj, target)
+			if slices.Contains(remaining, target) || known != nil && known.Kind != HPAKind && manager.isCreatedHPA() {
+				continue
+			}
+			m.departed.Add(types.NamespacedName{Namespace: obj.GetNamespace(), Name: target}, manager, departureRetention)
+		}
+	}
+	return toolscache.ResourceEventHandlerFuncs{
+		UpdateFunc: func(before, after any) { depart(before.(client.Object), targets(after.(client.Object))) },
+		DeleteFunc: func(last any) {
+			if missed, ok := last.(toolscache.DeletedFinalStateUnknown); ok {
+				last = missed.Obj
+			}
+			if obj, ok := last.(client.Object); ok {
+				depart(obj, nil)
+			}
+		},
+	}
+}
