@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/tls"
 	"crypto/x509"
-	"slices"
 	"unique"
 
 	cmapi "github.com/cert-manager/cert-manager/pkg/apis/certmanager/v1"
@@ -139,10 +138,7 @@ func reduceDeployment(obj any) (any, error) {
 		return obj, nil
 	}
 	d.Annotations, d.Labels, d.OwnerReferences, d.Finalizers = nil, nil, nil, nil
-	d.Spec = appsv1.DeploymentSpec{
-		Replicas: d.Spec.Replicas, Selector: d.Spec.Selector,
-		Template: corev1.PodTemplateSpec{Spec: reducePodSpec(&d.Spec.Template.Spec)},
-	}
+	d.Spec = appsv1.DeploymentSpec{Replicas: d.Spec.Replicas, Selector: d.Spec.Selector}
 	status := appsv1.DeploymentStatus{ReadyReplicas: d.Status.ReadyReplicas}
 	for _, c := range d.Status.Conditions {
 		if c.Type == appsv1.DeploymentReplicaFailure {
@@ -152,28 +148,6 @@ func reduceDeployment(obj any) (any, error) {
 	d.Status = status
 	d.ManagedFields = replicaManagers(d.ManagedFields)
 	return d, nil
-}
-
-// reducePodSpec keeps what the resource requests of a pod are computed from.
-func reducePodSpec(spec *corev1.PodSpec) corev1.PodSpec {
-	reduced := corev1.PodSpec{InitContainers: reduceContainers(spec.InitContainers), Containers: reduceContainers(spec.Containers)}
-	if spec.Resources != nil {
-		reduced.Resources = &corev1.ResourceRequirements{Requests: spec.Resources.Requests, Limits: spec.Resources.Limits}
-	}
-	return reduced
-}
-
-// reduceContainers keeps the limits too: in a template they stand in for requests that are left out.
-func reduceContainers(containers []corev1.Container) []corev1.Container {
-	reduced := slices.Clone(containers)
-	for i := range reduced {
-		c := &reduced[i]
-		*c = corev1.Container{
-			Name: c.Name, RestartPolicy: c.RestartPolicy,
-			Resources: corev1.ResourceRequirements{Requests: c.Resources.Requests, Limits: c.Resources.Limits},
-		}
-	}
-	return reduced
 }
 
 // onlyReplicas is shared by all cached Deployments.

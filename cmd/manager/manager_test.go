@@ -63,10 +63,7 @@ func TestTheCacheKeepsOfADeploymentWhatADecisionNeeds(t *testing.T) {
 				ObjectMeta: metav1.ObjectMeta{
 					Namespace: "production", Name: "web", UID: "u", ResourceVersion: "7", ManagedFields: []metav1.ManagedFieldsEntry{tc.manager},
 				},
-				Spec: appsv1.DeploymentSpec{
-					Replicas: full.Spec.Replicas, Selector: full.Spec.Selector,
-					Template: corev1.PodTemplateSpec{Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "main"}}}},
-				},
+				Spec:   appsv1.DeploymentSpec{Replicas: full.Spec.Replicas, Selector: full.Spec.Selector},
 				Status: appsv1.DeploymentStatus{ReadyReplicas: 5, Conditions: []appsv1.DeploymentCondition{quotaExceeded}},
 			}
 			managers := binding.ReplicaManagers(full)
