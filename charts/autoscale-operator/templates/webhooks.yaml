@@ -119,6 +119,7 @@ webhooks:
       request.operation == 'CREATE' ? !(
       {{- include "autoscale-operator.webhook.restores" . | nindent 6 }}) :
       {{- include "autoscale-operator.webhook.specChanges" . | nindent 6 }}
+  {{- include "autoscale-operator.profileMatchCondition" . | nindent 2 }}
   matchPolicy: Equivalent
   failurePolicy: {{ .Values.webhook.failurePolicy }}
   sideEffects: None
