@@ -27,7 +27,7 @@ func webhooks(t *testing.T, objects []*unstructured.Unstructured) []admissionv1.
 			all = append(all, c.Webhooks...)
 		}
 	}
-	require.Len(t, all, 3)
+	require.Len(t, all, 4)
 	return all
 }
 
@@ -38,7 +38,8 @@ func TestFC42_WebhooksMatchTheOperatorsKindsAlone(t *testing.T) {
 	for _, w := range webhooks(t, render(t)) {
 		assert.Nil(t, w.NamespaceSelector, w.Name)
 		assert.Nil(t, w.ObjectSelector, w.Name)
-		assert.Equal(t, admissionv1.Fail, *w.FailurePolicy, w.Name)
+		failsOpen := strings.HasPrefix(w.Name, "stored-defaults.") // it gets only unchanged manifests
+		assert.Equal(t, failsOpen, *w.FailurePolicy == admissionv1.Ignore, w.Name)
 		for _, r := range w.Rules {
 			assert.Equal(t, []string{v1alpha1.GroupVersion.Group}, r.APIGroups, w.Name)
 			assert.Subset(t, []admissionv1.OperationType{admissionv1.Create, admissionv1.Update}, r.Operations, w.Name)
@@ -47,7 +48,7 @@ func TestFC42_WebhooksMatchTheOperatorsKindsAlone(t *testing.T) {
 		}
 	}
 	assert.Equal(t, map[string][]string{
-		webhook.DefaulterPath: {"autoscalers"}, webhook.AutoScalerPath: {"autoscalers"}, webhook.MetricProfilePath: {"metricprofiles"},
+		webhook.DefaulterPath: {"autoscalers", "autoscalers"}, webhook.AutoScalerPath: {"autoscalers"}, webhook.MetricProfilePath: {"metricprofiles"},
 	}, paths, "each path is registered for its kind")
 }
 
@@ -121,6 +122,8 @@ func TestModesOfTheGuard(t *testing.T) {
 	defaults := map[string]actions{
 		"scale": {deny, audit}, "deployments": {warn, audit}, "horizontalpodautoscalers": {deny, audit},
 		"scaledobjects.keda.sh": {deny, audit}, "watermarkpodautoscalers.datadoghq.com": {deny, audit}, "bindings": {deny, audit},
+		"horizontalpodautoscalers-predecessor": {warn, audit}, "scaledobjects.keda.sh-predecessor": {warn, audit},
+		"watermarkpodautoscalers.datadoghq.com-predecessor": {warn, audit},
 	}
 	t.Run("Preserve replaces the count and warns", func(t *testing.T) {
 		got, mutating := guard(t, render(t))

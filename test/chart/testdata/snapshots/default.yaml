@@ -576,8 +576,18 @@ webhooks:
       port: 443
   failurePolicy: Fail
   matchConditions:
-  - expression: request.operation == 'CREATE' || !has(object.metadata.deletionTimestamp)
-      && has(object.spec) && (!has(oldObject.spec) || object.spec != oldObject.spec)
+  - expression: 'request.operation == ''CREATE'' ? !( request.options.?fieldManager.orValue('''')
+      == ''autoscale-restore'' && authorizer.group(''admissionregistration.k8s.io'').resource(''validatingwebhookconfigurations'').name(''autoscale-operator'').check(''update'').allowed())
+      : !has(object.metadata.deletionTimestamp) && has(object.spec) && (!has(oldObject.spec)
+      || object.spec != oldObject.spec) && !( has(oldObject.spec) && object.spec.all(f,
+      f == ''behavior'' || f in oldObject.spec && object.spec[f] == oldObject.spec[f])
+      && object.spec.?behavior.orValue({}).all(f, f in oldObject.spec.?behavior.orValue({})
+      && object.spec.behavior[f] == oldObject.spec.behavior[f]) && oldObject.spec.all(f,
+      f == ''behavior'' || f in object.spec || f in [''pollIntervalSeconds'', ''claimPolicy'']
+      && !oldObject.metadata.?managedFields.orValue([]).exists(m, (''f:'' + f) in
+      m.?fieldsV1[?''f:spec''].orValue({}))) && oldObject.spec.?behavior.orValue({}).all(f,
+      f in object.spec.?behavior.orValue({}) || !oldObject.metadata.?managedFields.orValue([]).exists(m,
+      (''f:'' + f) in m.?fieldsV1[?''f:spec''][?''f:behavior''].orValue({}))))'
     name: spec-changes
   matchPolicy: Equivalent
   name: defaults.autoscalers.autoscale.example.com
@@ -589,6 +599,40 @@ webhooks:
     - v1alpha1
     operations:
     - CREATE
+    - UPDATE
+    resources:
+    - autoscalers
+  sideEffects: None
+  timeoutSeconds: 10
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: autoscale-operator-webhook
+      namespace: autoscale-operator-system
+      path: /SECRET/mutate-autoscale-example-com-v1alpha1-autoscaler
+      port: 443
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: '!has(object.metadata.deletionTimestamp) && has(object.spec) && (!has(oldObject.spec)
+      || object.spec != oldObject.spec) && has(oldObject.spec) && object.spec.all(f,
+      f == ''behavior'' || f in oldObject.spec && object.spec[f] == oldObject.spec[f])
+      && object.spec.?behavior.orValue({}).all(f, f in oldObject.spec.?behavior.orValue({})
+      && object.spec.behavior[f] == oldObject.spec.behavior[f]) && oldObject.spec.all(f,
+      f == ''behavior'' || f in object.spec || f in [''pollIntervalSeconds'', ''claimPolicy'']
+      && !oldObject.metadata.?managedFields.orValue([]).exists(m, (''f:'' + f) in
+      m.?fieldsV1[?''f:spec''].orValue({}))) && oldObject.spec.?behavior.orValue({}).all(f,
+      f in object.spec.?behavior.orValue({}) || !oldObject.metadata.?managedFields.orValue([]).exists(m,
+      (''f:'' + f) in m.?fieldsV1[?''f:spec''][?''f:behavior''].orValue({})))'
+    name: only-omits-defaults
+  matchPolicy: Equivalent
+  name: stored-defaults.autoscalers.autoscale.example.com
+  rules:
+  - apiGroups:
+    - autoscale.example.com
+    apiVersions:
+    - v1alpha1
+    operations:
     - UPDATE
     resources:
     - autoscalers
@@ -620,8 +664,18 @@ webhooks:
       port: 443
   failurePolicy: Fail
   matchConditions:
-  - expression: request.operation == 'CREATE' || !has(object.metadata.deletionTimestamp)
-      && object.spec != oldObject.spec
+  - expression: 'request.operation == ''CREATE'' ? !( request.options.?fieldManager.orValue('''')
+      == ''autoscale-restore'' && authorizer.group(''admissionregistration.k8s.io'').resource(''validatingwebhookconfigurations'').name(''autoscale-operator'').check(''update'').allowed())
+      : !has(object.metadata.deletionTimestamp) && has(object.spec) && (!has(oldObject.spec)
+      || object.spec != oldObject.spec) && !( has(oldObject.spec) && object.spec.all(f,
+      f == ''behavior'' || f in oldObject.spec && object.spec[f] == oldObject.spec[f])
+      && object.spec.?behavior.orValue({}).all(f, f in oldObject.spec.?behavior.orValue({})
+      && object.spec.behavior[f] == oldObject.spec.behavior[f]) && oldObject.spec.all(f,
+      f == ''behavior'' || f in object.spec || f in [''pollIntervalSeconds'', ''claimPolicy'']
+      && !oldObject.metadata.?managedFields.orValue([]).exists(m, (''f:'' + f) in
+      m.?fieldsV1[?''f:spec''].orValue({}))) && oldObject.spec.?behavior.orValue({}).all(f,
+      f in object.spec.?behavior.orValue({}) || !oldObject.metadata.?managedFields.orValue([]).exists(m,
+      (''f:'' + f) in m.?fieldsV1[?''f:spec''][?''f:behavior''].orValue({}))))'
     name: spec-changes
   matchPolicy: Equivalent
   name: autoscalers.autoscale.example.com
@@ -647,9 +701,15 @@ webhooks:
       port: 443
   failurePolicy: Fail
   matchConditions:
-  - expression: request.operation == 'CREATE' || !has(object.metadata.deletionTimestamp)
-      && object.spec != oldObject.spec
+  - expression: 'request.operation == ''CREATE'' ? !( request.options.?fieldManager.orValue('''')
+      == ''autoscale-restore'' && authorizer.group(''admissionregistration.k8s.io'').resource(''validatingwebhookconfigurations'').name(''autoscale-operator'').check(''update'').allowed())
+      : !has(object.metadata.deletionTimestamp) && has(object.spec) && (!has(oldObject.spec)
+      || object.spec != oldObject.spec)'
     name: spec-changes
+  - expression: '!(object.metadata.name in ["cpu","cpu-cores","http-requests","memory","memory-bytes"])
+      || object.metadata.?annotations[?''autoscale.example.com/chart-checksum''].orValue('''')
+      == (oldObject == null ? '''' : oldObject.metadata.?annotations[?''autoscale.example.com/chart-checksum''].orValue(''''))'
+    name: not-written-by-the-chart
   matchPolicy: Equivalent
   name: metricprofiles.autoscale.example.com
   rules:
@@ -1012,7 +1072,8 @@ spec:
     apiVersion: autoscale.example.com/v1alpha1
     kind: ScaleGuard
   validations:
-  - expression: "false"
+  - expression: params.spec.held.split("/" + object.spec.scaleTargetRef.name + "<hpa:"
+      + object.metadata.name + "/", 2).size() == 2
     messageExpression: '"spec.scaleTargetRef: AutoScaler " + variables.holder + "
       holds the replica count of Deployment " + request.namespace + "/" + object.spec.scaleTargetRef.name
       + ". Two autoscalers of one Deployment would work against each other; to hand
@@ -1023,6 +1084,62 @@ spec:
       2)[1].split("/", 2)[0]
     name: entry
   - expression: 'variables.entry == "" ? object.spec.scaleTargetRef.name : variables.entry'
+    name: holder
+  - expression: '"pause it first: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
+      " + variables.holder + " --type=merge -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''.
+      If the operator is down, run: " + "kubectl -n " + request.namespace + " delete
+      scaleguards.autoscale.example.com --all"'
+    name: wayOut
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: guard
+    app.kubernetes.io/instance: autoscale-operator
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: autoscale-operator
+    app.kubernetes.io/version: v0.1.0
+    helm.sh/chart: autoscale-operator-0.1.0
+  name: autoscale-operator-guard-horizontalpodautoscalers-predecessor
+spec:
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: request.userInfo.username != "system:serviceaccount:autoscale-operator-system:autoscale-operator"
+      && !request.userInfo.?groups.orValue([]).exists(g, g in ["autoscale.example.com:break-glass"])
+    name: foreign
+  matchConstraints:
+    matchPolicy: Equivalent
+    resourceRules:
+    - apiGroups:
+      - autoscaling
+      apiVersions:
+      - v1
+      - v2
+      operations:
+      - CREATE
+      resources:
+      - horizontalpodautoscalers
+  paramKind:
+    apiVersion: autoscale.example.com/v1alpha1
+    kind: ScaleGuard
+  validations:
+  - expression: variables.returned.size() == 0
+    messageExpression: '"AutoScaler " + variables.holder + " took over Deployment
+      " + request.namespace + "/" + variables.returned[0] + " from this " + "HorizontalPodAutoscaler"
+      + ", and stops scaling it now. Delete one of the two"'
+  variables:
+  - expression: '[object.spec.scaleTargetRef].filter(t, t.kind == "Deployment" &&
+      t.?apiVersion.orValue("").matches("^((apps|extensions)/.*|[^/]*)$")).map(t,
+      t.name)'
+    name: targets
+  - expression: variables.targets.filter(name, params.spec.held.split("/" + name +
+      "<hpa:" + object.metadata.name + "/", 2).size() == 2)
+    name: returned
+  - expression: params.spec.held.split("/" + variables.returned[0] + "=", 2)[1].split("/",
+      2)[0]
+    name: entry
+  - expression: 'variables.entry == "" ? variables.returned[0] : variables.entry'
     name: holder
   - expression: '"pause it first: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
       " + variables.holder + " --type=merge -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''.
@@ -1082,11 +1199,70 @@ spec:
     name: before
   - expression: variables.targets.filter(name, !(name in variables.before) && params.spec.held.contains("/"
       + name + "="))
+    name: held
+  - expression: variables.held.filter(name, !(params.spec.held.split("/" + name +
+      "<scaledobjects.keda.sh:" + object.metadata.name + "/", 2).size() == 2))
     name: taken
   - expression: params.spec.held.split("/" + variables.taken[0] + "=", 2)[1].split("/",
       2)[0]
     name: entry
   - expression: 'variables.entry == "" ? variables.taken[0] : variables.entry'
+    name: holder
+  - expression: '"pause it first: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
+      " + variables.holder + " --type=merge -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''.
+      If the operator is down, run: " + "kubectl -n " + request.namespace + " delete
+      scaleguards.autoscale.example.com --all"'
+    name: wayOut
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: guard
+    app.kubernetes.io/instance: autoscale-operator
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: autoscale-operator
+    app.kubernetes.io/version: v0.1.0
+    helm.sh/chart: autoscale-operator-0.1.0
+  name: autoscale-operator-guard-scaledobjects.keda.sh-predecessor
+spec:
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: request.userInfo.username != "system:serviceaccount:autoscale-operator-system:autoscale-operator"
+      && !request.userInfo.?groups.orValue([]).exists(g, g in ["autoscale.example.com:break-glass"])
+    name: foreign
+  matchConstraints:
+    matchPolicy: Equivalent
+    resourceRules:
+    - apiGroups:
+      - keda.sh
+      apiVersions:
+      - v1alpha1
+      operations:
+      - CREATE
+      resources:
+      - scaledobjects
+  paramKind:
+    apiVersion: autoscale.example.com/v1alpha1
+    kind: ScaleGuard
+  validations:
+  - expression: variables.returned.size() == 0
+    messageExpression: '"AutoScaler " + variables.holder + " took over Deployment
+      " + request.namespace + "/" + variables.returned[0] + " from this " + "ScaledObject"
+      + ", and stops scaling it now. Delete one of the two"'
+  variables:
+  - expression: |-
+      ([{"apiVersion": object.spec.scaleTargetRef.?apiVersion.orValue(""), "kind": object.spec.scaleTargetRef.?kind.orValue("") == "" ? "Deployment" : object.spec.scaleTargetRef.kind, "name": object.spec.scaleTargetRef.name}]) .filter(t, t.kind == "Deployment" && t.?group.orValue(
+        t.?apiVersion.orValue("").contains("/") ? t.apiVersion.split("/", 2)[0] : "") in ["", "apps", "extensions"])
+      .map(t, t.name)
+    name: targets
+  - expression: variables.targets.filter(name, params.spec.held.split("/" + name +
+      "<scaledobjects.keda.sh:" + object.metadata.name + "/", 2).size() == 2)
+    name: returned
+  - expression: params.spec.held.split("/" + variables.returned[0] + "=", 2)[1].split("/",
+      2)[0]
+    name: entry
+  - expression: 'variables.entry == "" ? variables.returned[0] : variables.entry'
     name: holder
   - expression: '"pause it first: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
       " + variables.holder + " --type=merge -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''.
@@ -1147,11 +1323,72 @@ spec:
     name: before
   - expression: variables.targets.filter(name, !(name in variables.before) && params.spec.held.contains("/"
       + name + "="))
+    name: held
+  - expression: variables.held.filter(name, !(params.spec.held.split("/" + name +
+      "<watermarkpodautoscalers.datadoghq.com:" + object.metadata.name + "/", 2).size()
+      == 2))
     name: taken
   - expression: params.spec.held.split("/" + variables.taken[0] + "=", 2)[1].split("/",
       2)[0]
     name: entry
   - expression: 'variables.entry == "" ? variables.taken[0] : variables.entry'
+    name: holder
+  - expression: '"pause it first: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
+      " + variables.holder + " --type=merge -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''.
+      If the operator is down, run: " + "kubectl -n " + request.namespace + " delete
+      scaleguards.autoscale.example.com --all"'
+    name: wayOut
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: guard
+    app.kubernetes.io/instance: autoscale-operator
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: autoscale-operator
+    app.kubernetes.io/version: v0.1.0
+    helm.sh/chart: autoscale-operator-0.1.0
+  name: autoscale-operator-guard-watermarkpodautoscalers.datadoghq.com-predecessor
+spec:
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: request.userInfo.username != "system:serviceaccount:autoscale-operator-system:autoscale-operator"
+      && !request.userInfo.?groups.orValue([]).exists(g, g in ["autoscale.example.com:break-glass"])
+    name: foreign
+  matchConstraints:
+    matchPolicy: Equivalent
+    resourceRules:
+    - apiGroups:
+      - datadoghq.com
+      apiVersions:
+      - v1alpha1
+      operations:
+      - CREATE
+      resources:
+      - watermarkpodautoscalers
+  paramKind:
+    apiVersion: autoscale.example.com/v1alpha1
+    kind: ScaleGuard
+  validations:
+  - expression: variables.returned.size() == 0
+    messageExpression: '"AutoScaler " + variables.holder + " took over Deployment
+      " + request.namespace + "/" + variables.returned[0] + " from this " + "WatermarkPodAutoscaler"
+      + ", and stops scaling it now. Delete one of the two"'
+  variables:
+  - expression: |-
+      (object.spec.?dryRun.orValue(false) ? [] : [{"apiVersion": object.spec.scaleTargetRef.?apiVersion.orValue(""), "kind": object.spec.scaleTargetRef.kind, "name": object.spec.scaleTargetRef.name}]) .filter(t, t.kind == "Deployment" && t.?group.orValue(
+        t.?apiVersion.orValue("").contains("/") ? t.apiVersion.split("/", 2)[0] : "") in ["", "apps", "extensions"])
+      .map(t, t.name)
+    name: targets
+  - expression: variables.targets.filter(name, params.spec.held.split("/" + name +
+      "<watermarkpodautoscalers.datadoghq.com:" + object.metadata.name + "/", 2).size()
+      == 2)
+    name: returned
+  - expression: params.spec.held.split("/" + variables.returned[0] + "=", 2)[1].split("/",
+      2)[0]
+    name: entry
+  - expression: 'variables.entry == "" ? variables.returned[0] : variables.entry'
     name: holder
   - expression: '"pause it first: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
       " + variables.holder + " --type=merge -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''.
@@ -1271,6 +1508,26 @@ metadata:
     app.kubernetes.io/name: autoscale-operator
     app.kubernetes.io/version: v0.1.0
     helm.sh/chart: autoscale-operator-0.1.0
+  name: autoscale-operator-guard-horizontalpodautoscalers-predecessor
+spec:
+  paramRef:
+    parameterNotFoundAction: Allow
+    selector: {}
+  policyName: autoscale-operator-guard-horizontalpodautoscalers-predecessor
+  validationActions:
+  - Warn
+  - Audit
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: guard
+    app.kubernetes.io/instance: autoscale-operator
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: autoscale-operator
+    app.kubernetes.io/version: v0.1.0
+    helm.sh/chart: autoscale-operator-0.1.0
   name: autoscale-operator-guard-scaledobjects.keda.sh
 spec:
   paramRef:
@@ -1291,6 +1548,26 @@ metadata:
     app.kubernetes.io/name: autoscale-operator
     app.kubernetes.io/version: v0.1.0
     helm.sh/chart: autoscale-operator-0.1.0
+  name: autoscale-operator-guard-scaledobjects.keda.sh-predecessor
+spec:
+  paramRef:
+    parameterNotFoundAction: Allow
+    selector: {}
+  policyName: autoscale-operator-guard-scaledobjects.keda.sh-predecessor
+  validationActions:
+  - Warn
+  - Audit
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: guard
+    app.kubernetes.io/instance: autoscale-operator
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: autoscale-operator
+    app.kubernetes.io/version: v0.1.0
+    helm.sh/chart: autoscale-operator-0.1.0
   name: autoscale-operator-guard-watermarkpodautoscalers.datadoghq.com
 spec:
   paramRef:
@@ -1299,6 +1576,26 @@ spec:
   policyName: autoscale-operator-guard-watermarkpodautoscalers.datadoghq.com
   validationActions:
   - Deny
+  - Audit
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: guard
+    app.kubernetes.io/instance: autoscale-operator
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: autoscale-operator
+    app.kubernetes.io/version: v0.1.0
+    helm.sh/chart: autoscale-operator-0.1.0
+  name: autoscale-operator-guard-watermarkpodautoscalers.datadoghq.com-predecessor
+spec:
+  paramRef:
+    parameterNotFoundAction: Allow
+    selector: {}
+  policyName: autoscale-operator-guard-watermarkpodautoscalers.datadoghq.com-predecessor
+  validationActions:
+  - Warn
   - Audit
 ---
 apiVersion: admissionregistration.k8s.io/v1

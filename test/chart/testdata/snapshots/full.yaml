@@ -920,8 +920,18 @@ webhooks:
       port: 443
   failurePolicy: Ignore
   matchConditions:
-  - expression: request.operation == 'CREATE' || !has(object.metadata.deletionTimestamp)
-      && has(object.spec) && (!has(oldObject.spec) || object.spec != oldObject.spec)
+  - expression: 'request.operation == ''CREATE'' ? !( request.options.?fieldManager.orValue('''')
+      == ''autoscale-restore'' && authorizer.group(''admissionregistration.k8s.io'').resource(''validatingwebhookconfigurations'').name(''autoscale-operator-scaler'').check(''update'').allowed())
+      : !has(object.metadata.deletionTimestamp) && has(object.spec) && (!has(oldObject.spec)
+      || object.spec != oldObject.spec) && !( has(oldObject.spec) && object.spec.all(f,
+      f == ''behavior'' || f in oldObject.spec && object.spec[f] == oldObject.spec[f])
+      && object.spec.?behavior.orValue({}).all(f, f in oldObject.spec.?behavior.orValue({})
+      && object.spec.behavior[f] == oldObject.spec.behavior[f]) && oldObject.spec.all(f,
+      f == ''behavior'' || f in object.spec || f in [''pollIntervalSeconds'', ''claimPolicy'']
+      && !oldObject.metadata.?managedFields.orValue([]).exists(m, (''f:'' + f) in
+      m.?fieldsV1[?''f:spec''].orValue({}))) && oldObject.spec.?behavior.orValue({}).all(f,
+      f in object.spec.?behavior.orValue({}) || !oldObject.metadata.?managedFields.orValue([]).exists(m,
+      (''f:'' + f) in m.?fieldsV1[?''f:spec''][?''f:behavior''].orValue({}))))'
     name: spec-changes
   matchPolicy: Equivalent
   name: defaults.autoscalers.autoscale.example.com
@@ -939,6 +949,46 @@ webhooks:
     - v1alpha1
     operations:
     - CREATE
+    - UPDATE
+    resources:
+    - autoscalers
+  sideEffects: None
+  timeoutSeconds: 5
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: autoscale-operator-scaler-webhook
+      namespace: autoscale-operator-system
+      path: /SECRET/mutate-autoscale-example-com-v1alpha1-autoscaler
+      port: 443
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: '!has(object.metadata.deletionTimestamp) && has(object.spec) && (!has(oldObject.spec)
+      || object.spec != oldObject.spec) && has(oldObject.spec) && object.spec.all(f,
+      f == ''behavior'' || f in oldObject.spec && object.spec[f] == oldObject.spec[f])
+      && object.spec.?behavior.orValue({}).all(f, f in oldObject.spec.?behavior.orValue({})
+      && object.spec.behavior[f] == oldObject.spec.behavior[f]) && oldObject.spec.all(f,
+      f == ''behavior'' || f in object.spec || f in [''pollIntervalSeconds'', ''claimPolicy'']
+      && !oldObject.metadata.?managedFields.orValue([]).exists(m, (''f:'' + f) in
+      m.?fieldsV1[?''f:spec''].orValue({}))) && oldObject.spec.?behavior.orValue({}).all(f,
+      f in object.spec.?behavior.orValue({}) || !oldObject.metadata.?managedFields.orValue([]).exists(m,
+      (''f:'' + f) in m.?fieldsV1[?''f:spec''][?''f:behavior''].orValue({})))'
+    name: only-omits-defaults
+  matchPolicy: Equivalent
+  name: stored-defaults.autoscalers.autoscale.example.com
+  namespaceSelector:
+    matchExpressions:
+    - key: kubernetes.io/metadata.name
+      operator: In
+      values:
+      - production
+  rules:
+  - apiGroups:
+    - autoscale.example.com
+    apiVersions:
+    - v1alpha1
+    operations:
     - UPDATE
     resources:
     - autoscalers
@@ -971,8 +1021,18 @@ webhooks:
       port: 443
   failurePolicy: Ignore
   matchConditions:
-  - expression: request.operation == 'CREATE' || !has(object.metadata.deletionTimestamp)
-      && object.spec != oldObject.spec
+  - expression: 'request.operation == ''CREATE'' ? !( request.options.?fieldManager.orValue('''')
+      == ''autoscale-restore'' && authorizer.group(''admissionregistration.k8s.io'').resource(''validatingwebhookconfigurations'').name(''autoscale-operator-scaler'').check(''update'').allowed())
+      : !has(object.metadata.deletionTimestamp) && has(object.spec) && (!has(oldObject.spec)
+      || object.spec != oldObject.spec) && !( has(oldObject.spec) && object.spec.all(f,
+      f == ''behavior'' || f in oldObject.spec && object.spec[f] == oldObject.spec[f])
+      && object.spec.?behavior.orValue({}).all(f, f in oldObject.spec.?behavior.orValue({})
+      && object.spec.behavior[f] == oldObject.spec.behavior[f]) && oldObject.spec.all(f,
+      f == ''behavior'' || f in object.spec || f in [''pollIntervalSeconds'', ''claimPolicy'']
+      && !oldObject.metadata.?managedFields.orValue([]).exists(m, (''f:'' + f) in
+      m.?fieldsV1[?''f:spec''].orValue({}))) && oldObject.spec.?behavior.orValue({}).all(f,
+      f in object.spec.?behavior.orValue({}) || !oldObject.metadata.?managedFields.orValue([]).exists(m,
+      (''f:'' + f) in m.?fieldsV1[?''f:spec''][?''f:behavior''].orValue({}))))'
     name: spec-changes
   matchPolicy: Equivalent
   name: autoscalers.autoscale.example.com
@@ -1004,9 +1064,15 @@ webhooks:
       port: 443
   failurePolicy: Ignore
   matchConditions:
-  - expression: request.operation == 'CREATE' || !has(object.metadata.deletionTimestamp)
-      && object.spec != oldObject.spec
+  - expression: 'request.operation == ''CREATE'' ? !( request.options.?fieldManager.orValue('''')
+      == ''autoscale-restore'' && authorizer.group(''admissionregistration.k8s.io'').resource(''validatingwebhookconfigurations'').name(''autoscale-operator-scaler'').check(''update'').allowed())
+      : !has(object.metadata.deletionTimestamp) && has(object.spec) && (!has(oldObject.spec)
+      || object.spec != oldObject.spec)'
     name: spec-changes
+  - expression: '!(object.metadata.name in ["cpu","cpu-cores","http-requests","memory","memory-bytes"])
+      || object.metadata.?annotations[?''autoscale.example.com/chart-checksum''].orValue('''')
+      == (oldObject == null ? '''' : oldObject.metadata.?annotations[?''autoscale.example.com/chart-checksum''].orValue(''''))'
+    name: not-written-by-the-chart
   matchPolicy: Equivalent
   name: metricprofiles.autoscale.example.com
   rules:
@@ -1324,7 +1390,8 @@ spec:
     apiVersion: autoscale.example.com/v1alpha1
     kind: ScaleGuard
   validations:
-  - expression: "false"
+  - expression: params.spec.held.split("/" + object.spec.scaleTargetRef.name + "<hpa:"
+      + object.metadata.name + "/", 2).size() == 2
     messageExpression: '"spec.scaleTargetRef: AutoScaler " + variables.holder + "
       holds the replica count of Deployment " + request.namespace + "/" + object.spec.scaleTargetRef.name
       + ". Two autoscalers of one Deployment would work against each other; to hand
@@ -1404,11 +1471,82 @@ spec:
     name: before
   - expression: variables.targets.filter(name, !(name in variables.before) && params.spec.held.contains("/"
       + name + "="))
+    name: held
+  - expression: variables.held.filter(name, !(params.spec.held.split("/" + name +
+      "<nightlyscalers.scaling.example.com:" + object.metadata.name + "/", 2).size()
+      == 2))
     name: taken
   - expression: params.spec.held.split("/" + variables.taken[0] + "=", 2)[1].split("/",
       2)[0]
     name: entry
   - expression: 'variables.entry == "" ? variables.taken[0] : variables.entry'
+    name: holder
+  - expression: '"pause it first: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
+      " + variables.holder + " --type=merge -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''.
+      If the operator is down, run: " + "kubectl -n " + request.namespace + " delete
+      scaleguards.autoscale.example.com --all"'
+    name: wayOut
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: guard
+    app.kubernetes.io/instance: autoscale-operator
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: autoscale-operator
+    app.kubernetes.io/version: v0.1.0
+    helm.sh/chart: autoscale-operator-0.1.0
+  name: autoscale-operator-scaler-guard-nightlyscalers.scaling.example.com-predecessor
+spec:
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: request.userInfo.username != "system:serviceaccount:autoscale-operator-system:scaler"
+      && !request.userInfo.?groups.orValue([]).exists(g, g in ["platform-admins"])
+    name: foreign
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector:
+      matchExpressions:
+      - key: kubernetes.io/metadata.name
+        operator: In
+        values:
+        - production
+      - key: kubernetes.io/metadata.name
+        operator: NotIn
+        values:
+        - kube-system
+    resourceRules:
+    - apiGroups:
+      - scaling.example.com
+      apiVersions:
+      - v1
+      operations:
+      - CREATE
+      resources:
+      - nightlyscalers
+  paramKind:
+    apiVersion: autoscale.example.com/v1alpha1
+    kind: ScaleGuard
+  validations:
+  - expression: variables.returned.size() == 0
+    messageExpression: '"AutoScaler " + variables.holder + " took over Deployment
+      " + request.namespace + "/" + variables.returned[0] + " from this " + "NightlyScaler"
+      + ", and stops scaling it now. Delete one of the two"'
+  variables:
+  - expression: |-
+      ([{"apiVersion": "apps/v1", "kind": "Deployment", "name": string(object.spec.deployment)}]) .filter(t, t.kind == "Deployment" && t.?group.orValue(
+        t.?apiVersion.orValue("").contains("/") ? t.apiVersion.split("/", 2)[0] : "") in ["", "apps", "extensions"])
+      .map(t, t.name)
+    name: targets
+  - expression: variables.targets.filter(name, params.spec.held.split("/" + name +
+      "<nightlyscalers.scaling.example.com:" + object.metadata.name + "/", 2).size()
+      == 2)
+    name: returned
+  - expression: params.spec.held.split("/" + variables.returned[0] + "=", 2)[1].split("/",
+      2)[0]
+    name: entry
+  - expression: 'variables.entry == "" ? variables.returned[0] : variables.entry'
     name: holder
   - expression: '"pause it first: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
       " + variables.holder + " --type=merge -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''.
@@ -1539,6 +1677,26 @@ spec:
     parameterNotFoundAction: Allow
     selector: {}
   policyName: autoscale-operator-scaler-guard-nightlyscalers.scaling.example.com
+  validationActions:
+  - Warn
+  - Audit
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: guard
+    app.kubernetes.io/instance: autoscale-operator
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: autoscale-operator
+    app.kubernetes.io/version: v0.1.0
+    helm.sh/chart: autoscale-operator-0.1.0
+  name: autoscale-operator-scaler-guard-nightlyscalers.scaling.example.com-predecessor
+spec:
+  paramRef:
+    parameterNotFoundAction: Allow
+    selector: {}
+  policyName: autoscale-operator-scaler-guard-nightlyscalers.scaling.example.com-predecessor
   validationActions:
   - Warn
   - Audit
