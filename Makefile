@@ -23,6 +23,8 @@ SEED ?= 2026
 # AutoScalers of bench-fleet, and poll intervals of each of its two measurements.
 FLEET ?= 10000
 FLEET_POLLS ?= 12
+# Workloads of bench-pods, a multiple of 20.
+WORKLOADS ?= 2000
 # A folder with recorded loads for the scoreboard.
 TRACES ?=
 # The chart's values for `make run`, as a file; by default Prometheus is at 127.0.0.1:9090.
@@ -72,7 +74,7 @@ help: ## List every target.
 
 .PHONY: demo
 demo: ## Watch a recorded day, and then the operator on a real control plane. DEMO_KEEP=1 leaves it up.
-	@echo "The demo takes about a minute. On a new machine its programs are downloaded or compiled first, once."
+	@echo "The demo takes about a minute and a half. On a new machine its programs are downloaded or compiled first, once."
 	@echo "Compiling takes 12 minutes on 2 cores; the first result comes within 2."
 	@$(GO) build -o bin/demo ./test/demo && exec bin/demo
 
@@ -170,6 +172,10 @@ test-apiserver: ## Install, claim, guard, scale and deploy on another Kubernetes
 test-upgrade: ## Install each released commit with Helm, upgrade it to the checkout and roll it back.
 	@$(GO) test -tags=integration,upgrade -timeout=60m -count=1 -v -run='^TestUpgrade$$' ./test/upgrade
 
+.PHONY: test-twin
+test-twin: ## Run every case of pods under Kubernetes' HPA and under the operator, side by side (about 10 minutes).
+	@TWIN=all $(GO) test -tags=integration -timeout=30m -count=1 -v ./test/twin
+
 .PHONY: test-race
 test-race: ## Play thousands of races between two operators, with kills and faults. ROUNDS=1000 of each kind, SEED=2026.
 	@$(CLUSTER) build --tools=etcd,kube-apiserver >/dev/null
@@ -197,6 +203,10 @@ bench-attack: ## Measure the decision lag of other namespaces while one floods t
 	@$(GO) test -tags=perf -timeout=30m -count=1 -v -run TestAnAttackByEventsDelaysNobodyElse ./test/perf
 bench-fleet: ## Measure what 10,000 AutoScalers cost, steady and with a tenth on an endpoint that hangs. FLEET=10000, FLEET_POLLS=12.
 	@FLEET=$(FLEET) FLEET_POLLS=$(FLEET_POLLS) $(GO) test -tags=perf -timeout=90m -count=1 -v -run 'TestFleet|TestTheQuantile' ./test/perf
+
+.PHONY: bench-pods
+bench-pods: ## Compare the operator with Kubernetes' HPA controller on 2,000 workloads that scale on CPU. WORKLOADS=2000.
+	@WORKLOADS=$(WORKLOADS) $(GO) test -tags=perf -timeout=30m -count=1 -v -run 'TestPods$$' ./test/perf
 
 .PHONY: scoreboard
 scoreboard: ## Compare the policy, with and without a forecast, with Kubernetes' HPA, and write docs/scoreboard.md. TRACES=folder plays recorded loads.
