@@ -65,6 +65,7 @@ type options struct {
 	columns    []string
 	format     loadfile.Options
 	prometheus string
+	connection connectionFlags
 	from, to   string
 	step       time.Duration
 	readyAfter time.Duration
@@ -107,6 +108,7 @@ func Command(streams cli.Streams, platform *Platform) *cobra.Command {
 	flags.StringArrayVar(&o.columns, "column", nil, "Name or position of the CSV column with the load, if there are several. With several metrics METRIC=COLUMN for each.")
 	flags.AddFlagSet(o.format.Flags())
 	flags.StringVar(&o.prometheus, "prometheus", "", "URL of a Prometheus to read the load from, using the profiles' queries.")
+	o.connection.add(flags)
 	flags.StringVar(&o.from, "from", "", "Start of the replay: RFC 3339 (2026-11-27T08:00:00Z), Unix seconds, or a duration before now (168h).")
 	flags.StringVar(&o.to, "to", "", "End of the replay, in the same formats. Defaults to now with --prometheus.")
 	flags.DurationVar(&o.step, "step", 0, "Time between two recorded values. Defaults to the poll interval with --prometheus, and is detected in files.")

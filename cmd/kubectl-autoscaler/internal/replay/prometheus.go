@@ -7,6 +7,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/trace"
+	"example.com/platform/autoscale-operator/scaling/prometheus"
 	"example.com/platform/autoscale-operator/scaling/spec"
 )
 
@@ -22,9 +23,9 @@ func (o *options) queryPrometheus(ctx context.Context, l *load, s *input, from, 
 	if !from.Before(to) {
 		return fmt.Errorf("--from %s is not in the past", o.from)
 	}
-	server, err := trace.NewServer(o.prometheus)
+	server, err := o.connection.server(o.prometheus)
 	if err != nil {
-		return fmt.Errorf("--prometheus: %w", err)
+		return err
 	}
 	for i := range l.columns {
 		w := &l.columns[i]
@@ -32,6 +33,7 @@ func (o *options) queryPrometheus(ctx context.Context, l *load, s *input, from, 
 		if err != nil {
 			return err
 		}
+		expr = prometheus.NarrowToPods(expr, s.autoscaler.Spec.TargetRef.Name)
 		q := trace.Query{Expr: expr, From: from, To: to, Step: step, Series: s.series([]string{w.name})}
 		cursor, err := trace.NewCursor(server.Range(ctx, q, o.warn), step)
 		if err != nil {

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"example.com/platform/autoscale-operator/internal/loadfile"
+	"example.com/platform/autoscale-operator/scaling/prometheus"
 )
 
 // Labels select one of several series. If nil, there must be exactly one.
@@ -123,6 +124,8 @@ func (p *jsonReader) member(of, key string) error {
 		return fmt.Errorf("is the response to a failed query: %s", excerpt(text))
 	case "warnings":
 		return p.warnings()
+	case "isPartial":
+		return p.partial()
 	case "resultType":
 		var kind string
 		if err := p.dec.Decode(&kind); err != nil {
@@ -155,7 +158,21 @@ func (p *jsonReader) warnings() error {
 		return err
 	}
 	for _, text := range texts {
-		p.warn("the response has a warning and may be incomplete: " + excerpt(text))
+		if !prometheus.IsRemark(text) {
+			p.warn("the response has a warning and may be incomplete: " + excerpt(text))
+		}
+	}
+	return nil
+}
+
+// partial reads the field by which VictoriaMetrics marks an incomplete result.
+func (p *jsonReader) partial() error {
+	var partial bool
+	if err := p.dec.Decode(&partial); err != nil {
+		return err
+	}
+	if partial {
+		p.warn("the response is partial, so the load may be too low")
 	}
 	return nil
 }

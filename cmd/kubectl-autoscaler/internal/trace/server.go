@@ -2,14 +2,16 @@ package trace
 
 import (
 	"context"
+	"crypto/x509"
 	"errors"
 	"fmt"
 	"io"
 	"net/http"
 	"net/url"
-	"strconv"
-	"strings"
 	"time"
+
+	"example.com/platform/autoscale-operator/scaling/prometheus"
+	"example.com/platform/autoscale-operator/scaling/sampler"
 )
 
 const (
@@ -17,44 +19,26 @@ const (
 	maxPoints = 10_000
 	// requestTimeout includes reading the body.
 	requestTimeout = 2 * time.Minute
-	maxRedirects   = 5
+	// maxRetries is how often a request is repeated after a response with Retry-After.
+	maxRetries = 3
 )
 
-// Server is a client for range queries to Prometheus.
+// Server sends range queries to one endpoint, through the operator's client.
 type Server struct {
-	address string
-	// redacted is the address without credentials, for errors.
-	redacted string
-	client   *http.Client
+	client    *prometheus.Client
+	name, url string
 }
 
-// NewServer takes a base URL such as http://localhost:9090, without /api/v1.
-func NewServer(address string) (*Server, error) {
-	u, err := url.Parse(address)
-	switch {
-	case err != nil:
-		return nil, errors.New("invalid URL; use the form http://localhost:9090")
-	case u.Scheme != "http" && u.Scheme != "https" || u.Host == "" || u.RawQuery != "" || u.Fragment != "":
-		return nil, fmt.Errorf("%s: a URL such as http://localhost:9090 is expected", u.Redacted())
+// NewServer returns an error if the endpoint is not valid.
+func NewServer(endpoint *prometheus.Endpoint) (*Server, error) {
+	if err := endpoint.Validate(); err != nil {
+		return nil, err
 	}
-	s := &Server{address: strings.TrimSuffix(address, "/"), client: &http.Client{Timeout: requestTimeout, CheckRedirect: checkRedirect}}
-	u.User = nil
-	s.redacted = strings.TrimSuffix(u.String(), "/")
-	return s, nil
-}
-
-// checkRedirect refuses redirects that change the origin or drop the request body.
-func checkRedirect(next *http.Request, before []*http.Request) error {
-	first := before[0]
-	switch {
-	case next.URL.Scheme != first.URL.Scheme || next.URL.Host != first.URL.Host:
-		return fmt.Errorf("it redirects to %s://%s; use that URL if it is the right Prometheus", next.URL.Scheme, next.URL.Host)
-	case next.Method != first.Method:
-		return errors.New("it redirects with a status that drops the query (it must be 307 or 308)")
-	case len(before) >= maxRedirects:
-		return fmt.Errorf("it redirects more than %d times", maxRedirects)
+	client, err := prometheus.NewClient([]prometheus.Endpoint{*endpoint}, time.Now)
+	if err != nil {
+		return nil, errors.Unwrap(err) // without the index of the only endpoint
 	}
-	return nil
+	return &Server{client: client, name: endpoint.Name, url: endpoint.URL}, nil
 }
 
 // Query is a range query.
@@ -64,6 +48,13 @@ type Query struct {
 	Step     time.Duration
 	// Series selects a series. If nil, there must be exactly one.
 	Series Labels
+}
+
+// start returns the first multiple of the step in the range. VictoriaMetrics, Mimir and the query
+// frontend of Thanos move any other start to such a multiple.
+func (q *Query) start() time.Time {
+	step := q.Step.Milliseconds()
+	return time.UnixMilli((q.From.Add(time.Millisecond-1).UnixMilli() + step - 1) / step * step)
 }
 
 // Range splits q into requests of at most maxPoints and streams the responses.
@@ -77,17 +68,15 @@ func (s *Server) Range(ctx context.Context, q Query, warn func(string)) Rows {
 			}
 		}
 		var order orderChecker
-		for from := q.From; from.Before(q.To); from = from.Add(maxPoints * q.Step) {
-			to := from.Add((maxPoints - 1) * q.Step)
-			if last := q.To.Add(-time.Nanosecond); last.Before(to) {
-				to = last
-			}
+		q.Step = q.Step.Truncate(time.Millisecond) // the precision of the API
+		for from := q.start(); from.Before(q.To); from = from.Add(maxPoints * q.Step) {
+			to := from.Add(min((maxPoints-1)*q.Step, (q.To.Sub(from) - time.Nanosecond).Truncate(q.Step)))
 			for row, err := range s.queryRange(ctx, q, from, to, once) {
 				if err == nil {
 					err = order.check(row.At)
 				}
 				if err != nil && !errors.Is(err, errNoSeries) {
-					yield(Row{}, &PositionError{Name: "the response from " + s.redacted, Err: err})
+					yield(Row{}, &PositionError{Name: "the response from " + s.url, Err: err})
 					return
 				}
 				if err == nil && !yield(row, nil) {
@@ -102,22 +91,61 @@ func (s *Server) Range(ctx context.Context, q Query, warn func(string)) Rows {
 }
 
 func (s *Server) queryRange(ctx context.Context, q Query, from, to time.Time, warn func(string)) Rows {
+	request := prometheus.RangeQuery{Endpoint: s.name, Expr: q.Expr, Start: from, End: to, Step: q.Step}
+	read := func(body io.Reader) Rows { return checkRange(ReadJSON(body, q.Series, warn), from, to, q.Step) }
 	return func(yield func(Row, error) bool) {
-		response, err := s.post(ctx, url.Values{
-			"query": {q.Expr}, "start": {unix(from)}, "end": {unix(to)}, "step": {strconv.FormatFloat(q.Step.Seconds(), 'f', -1, 64)},
-		})
-		if err != nil {
-			yield(Row{}, err)
-			return
+		for retries := 0; ; retries++ {
+			err := s.send(ctx, request, func(body io.Reader) { read(body)(yield) })
+			if err == nil {
+				return
+			}
+			status, ok := errors.AsType[*prometheus.StatusError](err)
+			if !ok || status.RetryAfter == 0 || status.RetryAfter > sampler.MaxRetryAfter || retries == maxRetries {
+				yield(Row{}, explain(err))
+				return
+			}
+			warn(fmt.Sprintf("%s is busy, and asks to wait for %s", s.url, status.RetryAfter))
+			select {
+			case <-ctx.Done():
+			case <-time.After(status.RetryAfter):
+			}
 		}
-		defer response.Body.Close()
-		if kind := response.Header.Get("Content-Type"); response.StatusCode/100 != 2 && !strings.HasPrefix(kind, "application/json") {
-			text, _ := io.ReadAll(io.LimitReader(response.Body, 1<<10)) // best effort
-			yield(Row{}, fmt.Errorf("is HTTP status %s: %s", response.Status, excerpt(strings.TrimSpace(string(text)))))
-			return
-		}
-		checkRange(ReadJSON(response.Body, q.Series, warn), from, to, q.Step)(yield)
 	}
+}
+
+// send passes the body of a successful response to read.
+func (s *Server) send(ctx context.Context, request prometheus.RangeQuery, read func(io.Reader)) error {
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	defer cancel()
+	body, err := s.client.QueryRange(ctx, request)
+	if err != nil {
+		return err
+	}
+	defer body.Close()
+	read(body)
+	return nil
+}
+
+// explain adds the likely fix to the error of a request.
+func explain(err error) error {
+	if failed, ok := errors.AsType[*url.Error](err); ok {
+		if _, untrusted := errors.AsType[x509.UnknownAuthorityError](err); untrusted {
+			return fmt.Errorf("%w; pass the authority's certificate with --prometheus-ca-file", failed.Err)
+		}
+		return failed.Err // the caller adds the URL
+	}
+	status, ok := errors.AsType[*prometheus.StatusError](err)
+	if !ok {
+		return err
+	}
+	fix := ""
+	switch {
+	case status.Code == http.StatusUnauthorized, status.Code == http.StatusForbidden:
+		fix = "; pass a token with --prometheus-token-file, and a tenant with --prometheus-header"
+	case status.Code/100 == 3:
+		fix = "; only a 307 or 308 within the server is followed, so use the final URL if it is the right Prometheus"
+	}
+	return fmt.Errorf("is HTTP status %d %s: %s%s", status.Code, http.StatusText(status.Code), excerpt(status.Text), fix)
 }
 
 // checkRange fails on rows outside the range, or more rows than requested.
@@ -141,20 +169,3 @@ func checkRange(rows Rows, from, to time.Time, step time.Duration) Rows {
 		}
 	}
 }
-
-func (s *Server) post(ctx context.Context, form url.Values) (*http.Response, error) {
-	request, err := http.NewRequestWithContext(ctx, http.MethodPost, s.address+"/api/v1/query_range", strings.NewReader(form.Encode()))
-	if err != nil {
-		return nil, err
-	}
-	request.Header.Set("Content-Type", "application/x-www-form-urlencoded")
-	request.Header.Set("User-Agent", "kubectl-autoscaler")
-	response, err := s.client.Do(request)
-	var failed *url.Error
-	if errors.As(err, &failed) {
-		err = failed.Err // the caller adds the URL
-	}
-	return response, err
-}
-
-func unix(t time.Time) string { return strconv.FormatFloat(float64(t.UnixMilli())/1000, 'f', 3, 64) }

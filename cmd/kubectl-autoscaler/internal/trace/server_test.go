@@ -12,12 +12,15 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/trace"
+	"example.com/platform/autoscale-operator/scaling/prometheus"
 )
 
 // asked are the rows that a server answers for the 100 s from 1,000 s on, each 10 s.
 func asked(t *testing.T, address string) (rows int, err error) {
 	t.Helper()
-	server, err := trace.NewServer(address)
+	endpoint := prometheus.DefaultEndpoint()
+	endpoint.Name, endpoint.URL = "main", address
+	server, err := trace.NewServer(endpoint)
 	require.NoError(t, err)
 	q := trace.Query{Expr: "up", From: time.Unix(1000, 0), To: time.Unix(1100, 0), Step: 10 * time.Second}
 	for _, err := range server.Range(t.Context(), q, func(string) {}) {
@@ -54,7 +57,7 @@ func TestAServerGivesWhatItWasAskedFor(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			server := httptest.NewServer(tc.queryRange)
 			defer server.Close()
-			rows, err := asked(t, strings.Replace(server.URL, "://", "://me:secret@", 1))
+			rows, err := asked(t, server.URL)
 			if tc.want == "" {
 				require.NoError(t, err)
 				assert.Equal(t, 10, rows)
@@ -62,7 +65,6 @@ func TestAServerGivesWhatItWasAskedFor(t *testing.T) {
 			}
 			require.ErrorContains(t, err, tc.want)
 			assert.Contains(t, err.Error(), "the response from "+server.URL+":")
-			assert.NotContains(t, err.Error(), "secret")
 		})
 	}
 }
@@ -94,7 +96,7 @@ func TestARedirectIsFollowedOnlyToTheSameServer(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, 10, rows)
 	for path, want := range map[string]string{
-		"elsewhere": "it redirects to " + other.URL, "tls": "it redirects to https://", "dropped": "drops the query", "round": "more than 5 times",
+		"elsewhere": "it redirects to " + other.URL, "tls": "it redirects to https://", "dropped": "only a 307 or 308", "round": "use the final URL",
 	} {
 		_, err := asked(t, server.URL+"/"+path)
 		require.ErrorContains(t, err, want, path)

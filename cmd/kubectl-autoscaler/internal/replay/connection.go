@@ -1,0 +1,93 @@
+package replay
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"net/url"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/spf13/pflag"
+	"go.yaml.in/yaml/v2"
+
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/trace"
+	"example.com/platform/autoscale-operator/scaling/prometheus"
+)
+
+// connectionFlags say how to connect to the server that --prometheus names.
+type connectionFlags struct {
+	file, tokenFile, caFile string
+	headers                 []string
+}
+
+func (f *connectionFlags) add(flags *pflag.FlagSet) {
+	flags.StringVar(&f.tokenFile, "prometheus-token-file", "", "File with a bearer token for --prometheus.")
+	flags.StringVar(&f.caFile, "prometheus-ca-file", "", "File with the certificate of the authority that signed that of --prometheus.")
+	flags.StringArrayVar(&f.headers, "prometheus-header", nil, "HTTP header for --prometheus, such as 'X-Scope-OrgID: shop'. Can be repeated.")
+	flags.StringVar(&f.file, "prometheus-config", "", "YAML file with further settings for --prometheus, in the form of an endpoint of the operator's configuration: oauth2, sigv4, params and so on.")
+}
+
+// server returns the server at an address, which may contain a user name and a password.
+func (f *connectionFlags) server(address string) (*trace.Server, error) {
+	u, err := url.Parse(address)
+	switch {
+	case err != nil:
+		return nil, errors.New("--prometheus: invalid URL; use the form http://localhost:9090")
+	case u.Scheme != "http" && u.Scheme != "https" || u.Host == "" || u.RawQuery != "" || u.Fragment != "":
+		return nil, fmt.Errorf("--prometheus: %s: a URL such as http://localhost:9090 is expected", u.Redacted())
+	}
+	endpoint, err := f.endpoint()
+	if err != nil {
+		return nil, err
+	}
+	endpoint.SetBasicAuth(u.User)
+	u.User = nil
+	endpoint.Name, endpoint.URL = "prometheus", strings.TrimSuffix(u.String(), "/")
+	server, err := trace.NewServer(endpoint)
+	if err != nil {
+		return nil, fmt.Errorf("--prometheus: %w", err)
+	}
+	return server, nil
+}
+
+// endpoint returns the settings of the file, overridden by the other flags.
+func (f *connectionFlags) endpoint() (*prometheus.Endpoint, error) {
+	endpoint, err := readEndpoint(f.file)
+	if err != nil {
+		return nil, fmt.Errorf("--prometheus-config: %w", err)
+	}
+	settings := &endpoint.HTTPClientConfig
+	settings.BearerTokenFile = cmp.Or(f.tokenFile, settings.BearerTokenFile)
+	settings.TLSConfig.CAFile = cmp.Or(f.caFile, settings.TLSConfig.CAFile)
+	if settings.ProxyURL.URL == nil {
+		settings.ProxyFromEnvironment = true
+	}
+	for _, header := range f.headers {
+		name, value, found := strings.Cut(header, ":")
+		if !found || strings.TrimSpace(name) == "" {
+			// The text is not repeated, because it may be a secret.
+			return nil, errors.New("--prometheus-header: a name, a colon and a value are expected, as in 'X-Scope-OrgID: shop'")
+		}
+		endpoint.AddHeader(strings.TrimSpace(name), strings.TrimSpace(value))
+	}
+	return endpoint, nil
+}
+
+// readEndpoint returns the defaults if the path is empty.
+func readEndpoint(path string) (*prometheus.Endpoint, error) {
+	endpoint := prometheus.DefaultEndpoint()
+	if path == "" {
+		return endpoint, nil
+	}
+	data, err := os.ReadFile(path) //nolint:gosec // the file that the user named
+	if err != nil {
+		return nil, err
+	}
+	if err := yaml.UnmarshalStrict(data, endpoint); err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
+	}
+	endpoint.SetDirectory(filepath.Dir(path))
+	return endpoint, nil
+}
