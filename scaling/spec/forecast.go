@@ -22,6 +22,7 @@ func PastLoadQuery(a *v1alpha1.AutoScaler, profile *v1alpha1.MetricProfile, q pr
 	case q.ArrivalRate != "": // the length of a backlog depends on the replicas
 		q.Load = q.ArrivalRate
 	}
+	q.Load = prometheus.NarrowToPods(q.Load, a.Spec.TargetRef.Name)
 	q.Pods, q.ArrivalRate, q.Freshness = "", "", ""
 	q.Tenant, q.MaxAge, q.MaxResponseBytes = prometheus.PastTenant, prometheus.PastLength, maxPastBytes
 	zone, _ := loadZone(a.Spec.Forecast.TimeZone) // UTC, if it was stored without admission

@@ -78,6 +78,18 @@ func (b *AutoScaler) Metric(name, profile, targetPerReplica string) *AutoScaler 
 	return b
 }
 
+// Utilization adds a metric with a target in percent of the pods' requests.
+func (b *AutoScaler) Utilization(resource v1alpha1.ResourceName, percent int32) *AutoScaler {
+	target := v1alpha1.MetricTarget{Type: v1alpha1.TargetUtilization, AverageUtilization: percent}
+	return b.Source(v1alpha1.MetricSpec{Name: string(resource), Resource: &v1alpha1.ResourceMetricSource{Name: resource, Target: target}})
+}
+
+// Source adds a metric of any type.
+func (b *AutoScaler) Source(m v1alpha1.MetricSpec) *AutoScaler {
+	b.obj.Spec.Metrics = append(b.obj.Spec.Metrics, m)
+	return b
+}
+
 // Steps sets the common behavior's steps.
 func (b *AutoScaler) Steps(up, down int32) *AutoScaler {
 	b.obj.Spec.Behavior.ScaleUpMaxStep, b.obj.Spec.Behavior.ScaleDownMaxStep = new(intstr.FromInt32(up)), new(intstr.FromInt32(down))

@@ -1,4 +1,4 @@
-# expect: spec.query: Invalid value: query: expected type range vector in call to function "rate", got instant vector, at: up)) / sum(rate(down))
+# expect: spec.query: Invalid value: query: expected type range vector in call to function "rate", got instant vector, at: up)) / sum(rate(down)); only PromQL is accepted…
 # expect: spec.query: Invalid value: query: expected type range vector in call to function "rate", got instant vector, at: down))
 apiVersion: autoscale.example.com/v1alpha1
 kind: MetricProfile

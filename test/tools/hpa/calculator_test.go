@@ -29,7 +29,7 @@ type kind struct {
 	name string
 	// cause changes a set of pods so that the difference can occur.
 	cause func(g *generator)
-	// allows reports whether a difference is of this kind if the set has no other cause.
+	// allows reports whether a difference is of this kind.
 	allows func(s *podSet, ours, theirs result) bool
 }
 
@@ -41,17 +41,12 @@ type result struct {
 
 func notFewer(_ *podSet, ours, theirs result) bool { return ours.replicas >= theirs.replicas }
 
-// safer allows a result that is nearer to the current count.
-func safer(s *podSet, ours, theirs result) bool {
-	return ours.replicas >= min(theirs.replicas, s.replicas) && ours.replicas <= max(theirs.replicas, s.replicas)
-}
-
 func eitherWay(*podSet, result, result) bool { return true }
 
-var rounding = kind{name: "Rounding"}
+// rounding is the kind of difference that needs no cause.
+const rounding = "Rounding"
 
 var kinds = []kind{
-	rounding,
 	{"No request", func(g *generator) {
 		g.change(func(p *corev1.Pod) { p.Spec = corev1.PodSpec{Containers: []corev1.Container{{Name: "app"}}} })
 	}, func(_ *podSet, _, theirs result) bool { return !theirs.usable }},
@@ -91,7 +86,7 @@ var kinds = []kind{
 		return ours.replicas >= min(theirs.replicas, s.replicas)
 	}},
 	{"Too few pods", func(g *generator) { g.replicas += 1 + g.random.Int32N(10) }, func(s *podSet, ours, theirs result) bool {
-		return ours.replicas == s.replicas && safer(s, ours, theirs) || theirs.replicas == s.replicas && ours.replicas > s.replicas
+		return ours.replicas == s.replicas || theirs.replicas == s.replicas && ours.replicas > s.replicas
 	}},
 	{"Different requests", func(g *generator) {
 		g.change(func(p *corev1.Pod) { g.setRequest(p, 2*g.requestMilli) })
@@ -112,20 +107,20 @@ func TestPodStage(t *testing.T) {
 		for n := range sets {
 			s := generatePodSet(random, now)
 			ours, theirs := s.podStage(0), s.calculator(t)
-			if len(s.traits) == 0 {
+			if s.kind == nil {
 				ordinary++
 			}
 			switch {
 			case ours.replicas == theirs.replicas:
 			case s.isRounding(ours, theirs):
-				differences[rounding.name]++
-			case len(s.traits) == 1 && s.traits[0].allows(s, ours, theirs), len(s.traits) == 1 && s.traits[0].allows(s, s.podStage(1), theirs):
-				differences[s.traits[0].name]++
-			case len(s.traits) < 2:
-				t.Errorf("set %d with %d replicas, %s and causes %v: the pod stage gives %+v, the HPA %+v", n, s.replicas, s.resource, names(s.traits), ours, theirs)
+				differences[rounding]++
+			case s.kind != nil && (s.kind.allows(s, ours, theirs) || s.kind.allows(s, s.podStage(1), theirs)):
+				differences[s.kind.name]++
+			default:
+				t.Errorf("set %d with %d replicas, %s and cause %v: the pod stage gives %+v, the HPA %+v", n, s.replicas, s.resource, s.kind, ours, theirs)
 			}
 		}
-		t.Logf("%d sets had no cause for a difference; differences with one cause: %v", ordinary, differences)
+		t.Logf("%d sets had no cause for a difference; differences by kind: %v", ordinary, differences)
 		if ordinary < sets/3 {
 			t.Errorf("only %d sets had to agree", ordinary)
 		}
@@ -133,14 +128,6 @@ func TestPodStage(t *testing.T) {
 			t.Errorf("the differences are %q, but docs/pods.md lists %q", seen, listed)
 		}
 	})
-}
-
-func names(of []kind) []string {
-	var all []string
-	for _, k := range of {
-		all = append(all, k.name)
-	}
-	return all
 }
 
 func documentedKinds(t *testing.T) []string {

@@ -23,8 +23,8 @@ type podSet struct {
 	averageMilli int64
 	pods         []*corev1.Pod
 	samples      metricsclient.PodMetricsInfo
-	// traits are the kinds of difference that the set was given a cause for.
-	traits []kind
+	// kind is the difference that the set was given a cause for, or nil.
+	kind *kind
 }
 
 // generator builds a podSet. level is the usage of a typical pod as a share of requestMilli.
@@ -37,7 +37,7 @@ type generator struct {
 }
 
 // generatePodSet returns ordinary pods, among them Pending, unscraped and terminating ones, on which both
-// calculations must agree. About half of the sets also get a cause for a difference.
+// calculations must agree. About half of the sets also get one cause for a difference.
 func generatePodSet(random *rand.Rand, now time.Time) *podSet {
 	g := generator{
 		podSet: podSet{now: now, replicas: 1 + random.Int32N(40), resource: corev1.ResourceCPU, samples: metricsclient.PodMetricsInfo{}},
@@ -55,11 +55,9 @@ func generatePodSet(random *rand.Rand, now time.Time) *podSet {
 	for range random.IntN(3) {
 		g.addPod().DeletionTimestamp = &metav1.Time{Time: now}
 	}
-	for _, k := range kinds {
-		if k.cause != nil && random.IntN(12) == 0 {
-			k.cause(&g)
-			g.traits = append(g.traits, k)
-		}
+	if random.IntN(2) == 0 {
+		g.kind = &kinds[random.IntN(len(kinds))]
+		g.kind.cause(&g)
 	}
 	return &g.podSet
 }

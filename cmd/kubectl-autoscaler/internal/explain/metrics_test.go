@@ -1,0 +1,47 @@
+package explain
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/test/builders"
+)
+
+func TestPrintMetrics(t *testing.T) {
+	now := time.Unix(1000, 0)
+	profile := builders.MakeMetricProfile("cpu").Query("sum(total{deployment=$target})").Obj()
+	profile.Spec.PerPod = &v1alpha1.PerPodQuery{Query: "sum by (pod) (\n  usage{namespace=$namespace}\n)\n"}
+	a := builders.MakeAutoScaler("shop", "web").Metric("cpu", "cpu", "60").Obj()
+	printed := func(profile *v1alpha1.MetricProfile) string {
+		v := View{Sources: sourcesOf(a, []*v1alpha1.MetricProfile{profile}), Decision: &v1alpha1.DecisionTrace{Metrics: []v1alpha1.MetricTrace{{
+			Name: "cpu", Value: "57%", Target: "60%", SampleTime: new(metav1.NewTime(now.Add(-40 * time.Second))),
+			Pods: &v1alpha1.PodsTrace{Measured: 3, Skipped: []v1alpha1.SkippedPods{{Reason: "Pending", Count: 7, Names: []string{"a", "b", "c"}}}},
+		}}}}
+		var out strings.Builder
+		v.printMetrics(&out, now)
+		return out.String()
+	}
+	t.Run("shows the value, its age, the skipped pods and the rendered query", func(t *testing.T) {
+		assert.Equal(t, `
+Metric      cpu: MetricProfile cpu
+  Load      57%, target 60%, sampled 40s ago
+  Pods      3 measured
+            7 left out, Pending: a, b, c and 4 more
+  Query     sum by (pod) (
+              usage{namespace="shop"}
+            )
+`, printed(profile))
+	})
+	t.Run("leaves out the query of a profile that cannot be read", func(t *testing.T) {
+		assert.NotContains(t, printed(nil), "Query")
+	})
+	t.Run("shows the total while pods may not be watched", func(t *testing.T) {
+		a.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionMetricsAvailable, Reason: v1alpha1.ReasonPodsForbidden}}
+		assert.Contains(t, printed(profile), `sum(total{deployment="web"})`)
+	})
+}
