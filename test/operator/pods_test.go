@@ -61,14 +61,14 @@ func TestResourceMetric(t *testing.T) {
 			c.readyPod(name)
 		}
 		c.create(builders.MakeAutoScaler(c.namespace, "web").Poll(5).Utilization(v1alpha1.ResourceCPU, 60).Obj())
-		c.awaitReason("web", v1alpha1.ConditionMetricsAvailable, kubemetrics.ReasonMetricsAPINotFound, "without metrics-server")
+		c.awaitReason("web", v1alpha1.ConditionMetricsAvailable, "False "+kubemetrics.ReasonMetricsAPINotFound, "without metrics-server")
 		assert.EqualValues(t, 5, c.replicas("web"))
 
 		server, err := metricsapi.Start(t.Context(), c.Config, busyPods{"web-a", "web-b", "web-c", "web-d", "another"})
 		require.NoError(t, err)
 		t.Cleanup(server.Close)
 		c.awaitReplicas("web", 6, "4 measured pods at 90 % of a target of 60 %")
-		c.awaitReason("web", v1alpha1.ConditionMetricsAvailable, v1alpha1.ReasonSamplesValid, "with metrics-server")
+		c.awaitReason("web", v1alpha1.ConditionMetricsAvailable, "True "+v1alpha1.ReasonSamplesValid, "with metrics-server")
 		table, err := c.Kubectl(t, "get", "autoscaler", "--namespace="+c.namespace).CombinedOutput()
 		require.NoError(t, err, "%s", table)
 		assert.Contains(t, string(table), " 90%/60% ")
@@ -77,7 +77,7 @@ func TestResourceMetric(t *testing.T) {
 
 		server.Close()
 		require.Eventually(t, func() bool {
-			return c.reason("web", v1alpha1.ConditionMetricsAvailable) == kubemetrics.ReasonMetricsAPIUnavailable
+			return c.reason("web", v1alpha1.ConditionMetricsAvailable) == "False "+kubemetrics.ReasonMetricsAPIUnavailable
 		}, 2*time.Minute, waitInterval, "when the last sample has expired")
 		assert.EqualValues(t, 6, c.replicas("web"))
 		c.assertNoForbiddenRequests()
