@@ -95,10 +95,11 @@ func schemaRules(path string, s *apiextensionsv1.JSONSchemaProps, rules map[stri
 
 // unreachable maps each message that no manifest can trigger to the reason.
 var unreachable = map[string]string{
-	"query: is %d bytes long, more than %d":                        "the schema has maxLength",
-	"query: no value for %s":                                       "a name is never empty",
-	"count by (%s) (count by (%s) (%s) unless on (pod) vector(0))": "a query for Prometheus",
-	"spec: a number is out of its range":                           bySchema,
+	"query: is %d bytes long, more than %d":                                                "the schema has maxLength",
+	"unknown function|expected type range vector|ranges only allowed for vector selectors": "a pattern for messages of the parser",
+	"query: no value for %s":                                                               "a name is never empty",
+	"count by (%s) (count by (%s) (%s) unless on (pod) vector(0))":                         "a query for Prometheus",
+	"spec: a number is out of its range":                                                   bySchema,
 	// Unit tests cover these.
 	"AutoScaler %q was created earlier and will scale Deployment %q":                                                       transient,
 	"AutoScaler %q is being created for Deployment %q":                                                                     transient,
