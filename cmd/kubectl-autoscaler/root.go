@@ -3,7 +3,6 @@ package main
 import (
 	"github.com/spf13/cobra"
 
-	"example.com/platform/autoscale-operator/cmd/internal/config"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/audit"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/explain"
@@ -40,7 +39,7 @@ func commands(streams cli.Streams) []*cobra.Command {
 		audit.Command(streams),
 		explain.Command(streams),
 		handover.Command(streams),
-		replay.Command(streams, &replay.Platform{Load: config.LoadDefaults, Validate: validate.Schema}),
+		replay.Command(streams, &replay.Platform{Defaults: validate.Defaults, Validate: validate.Schema}),
 		validate.Command(streams),
 	}
 }

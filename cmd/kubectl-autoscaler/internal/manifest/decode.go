@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	yamlnode "go.yaml.in/yaml/v3"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	kjson "k8s.io/apimachinery/pkg/util/json"
 	"sigs.k8s.io/yaml"
@@ -165,37 +166,51 @@ func (s *Source) add(set *Set, value any, root *yamlnode.Node, from offset, at P
 	items, hasItems := object["items"].([]any)
 	switch {
 	case object == nil:
-		set.addError(at, "not a Kubernetes object: expected a map with apiVersion and kind")
+		s.addNonObject(set, at, apiVersion, kind, "expected a map with apiVersion and kind")
+		return
 	case kind == "" || apiVersion == "":
-		set.addError(at, "not a Kubernetes object: it has no "+firstOf(apiVersion, "apiVersion", "kind")+", or it is not a string")
+		s.addNonObject(set, at, apiVersion, kind, "it has no "+firstOf(apiVersion, "apiVersion", "kind")+", or it is not a string")
+		return
+	}
+	set.objects++
+	switch {
 	case hasItems && strings.HasSuffix(kind, "List"):
-		set.lists++
-		nodes := itemsOf(root)
-		for i, item := range items {
-			if set.skipFile {
-				return
-			}
-			// Items of typed lists have no kind. Infer it, as kubectl does.
-			if fields, ok := item.(map[string]any); ok && kind != "List" && fields["kind"] == nil && fields["apiVersion"] == nil {
-				fields["kind"], fields["apiVersion"] = strings.TrimSuffix(kind, "List"), apiVersion
-			}
-			var node *yamlnode.Node
-			pos := at
-			if i < len(nodes) {
-				node = nodes[i]
-				pos = from.position(node)
-			}
-			s.add(set, item, node, from, pos)
-		}
+		s.addItems(set, items, itemsOf(root), from, at, metav1.TypeMeta{APIVersion: apiVersion, Kind: kind})
 	case !s.Keep(apiVersion, kind):
 		set.Ignored++
 	case len(set.Documents) == maxObjects:
 		set.full = true
 		set.abortFile(at, fmt.Sprintf("more than %d objects; the rest was skipped, so pass fewer files at once", maxObjects))
 	default:
-		d := &Document{Position: at, Object: &unstructured.Unstructured{Object: object}, root: root, from: from}
+		d := &Document{Position: at, Object: &unstructured.Unstructured{Object: object}, Folder: set.folder, root: root, from: from}
 		d.Duplicates = d.findDuplicates()
 		set.Documents = append(set.Documents, d)
+	}
+}
+
+func (s *Source) addItems(set *Set, items []any, nodes []*yamlnode.Node, from offset, at Position, list metav1.TypeMeta) {
+	for i, item := range items {
+		if set.skipFile {
+			return
+		}
+		// Items of typed lists have no kind. Infer it, as kubectl does.
+		if fields, ok := item.(map[string]any); ok && list.Kind != "List" && fields["kind"] == nil && fields["apiVersion"] == nil {
+			fields["kind"], fields["apiVersion"] = strings.TrimSuffix(list.Kind, "List"), list.APIVersion
+		}
+		var node *yamlnode.Node
+		pos := at
+		if i < len(nodes) {
+			node = nodes[i]
+			pos = from.position(node)
+		}
+		s.add(set, item, node, from, pos)
+	}
+}
+
+// addNonObject reports a document that is valid YAML, unless it is a file such as Helm values that may be skipped.
+func (s *Source) addNonObject(set *Set, at Position, apiVersion, kind, why string) {
+	if set.forgives == nil || s.Ours(apiVersion, kind) {
+		set.add(ReadError{Position: at, Message: "not a Kubernetes object: " + why, IsNotAnObject: true})
 	}
 }
 

@@ -32,6 +32,11 @@ type Document struct {
 	Object     *unstructured.Unstructured
 	Duplicates []DuplicateKey
 
+	// Folder is the folder argument in which the file was found, or empty if the file was named.
+	Folder string
+	// Origin is set if the object was generated from other documents.
+	Origin *Origin
+
 	root *yaml.Node // nil if field positions are unknown
 	from offset
 }
@@ -63,6 +68,8 @@ func (o offset) position(n *yaml.Node) Position {
 type ReadError struct {
 	Position
 	Message string
+	// IsNotAnObject is true for valid YAML without an apiVersion or a kind.
+	IsNotAnObject bool
 }
 
 // Set has the documents in argument order. Files in a directory are sorted by name.
@@ -71,9 +78,19 @@ type Set struct {
 	Errors    []ReadError
 	// Files counts what was opened, and Ignored the objects that were not kept.
 	Files, Ignored int
+	// Skipped has the files of a folder that are not manifests. It stays empty without Source.Ours.
+	Skipped map[string]bool
+	// Notes say why something that may be ours was skipped.
+	Notes []ReadError
+	// Kustomizations are the kustomization files that were found in folders. They need Source.Ours too.
+	Kustomizations []string
 
-	opened map[string]bool
-	lists  int
+	// folder is the argument that is being walked. forgives reports whether to drop an error of the current document.
+	folder   string
+	forgives func() bool
+	// objects counts the objects and lists of all kinds.
+	objects int
+	opened  map[string]bool
 	// fileErrors and skipFile apply to the current file. full stops reading all files.
 	fileErrors     int
 	skipFile, full bool
@@ -81,7 +98,7 @@ type Set struct {
 
 // Empty reports whether the input had nothing, not even an empty list.
 func (set *Set) Empty() bool {
-	return len(set.Documents)+len(set.Errors)+set.Ignored+set.lists == 0
+	return set.objects+len(set.Errors)+len(set.Skipped)+len(set.Kustomizations) == 0
 }
 
 // Source reads and filters manifests.
@@ -92,6 +109,11 @@ type Source struct {
 	Recursive bool
 	// Keep selects the kinds to return. Others are only counted.
 	Keep func(apiVersion, kind string) bool
+	// Ours selects the kinds whose files must be readable. If it is set, any other file of a folder that is not a
+	// manifest is skipped. Either argument is empty if a broken document lacks it.
+	Ours func(apiVersion, kind string) bool
+	// Exclude has patterns for files and folders to leave out of a folder. See [Source.Validate].
+	Exclude []string
 }
 
 // MaxDocument is the API server's request size limit. It applies before and after aliases are expanded.

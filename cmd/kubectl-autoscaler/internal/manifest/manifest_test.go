@@ -47,6 +47,7 @@ func TestDocumentsAreSeparatedAsKubectlDoes(t *testing.T) {
 		"no line's end at the end":         {strings.TrimSuffix(object("a")+"---\n"+object("b"), "\n"), []string{"Thing/a", "Thing/b"}},
 		"lines that end with CR and LF":    {strings.ReplaceAll(object("a")+"---\n"+object("b"), "\n", "\r\n"), []string{"Thing/a", "Thing/b"}},
 		"a byte order mark":                {"\xef\xbb\xbf" + object("a"), []string{"Thing/a"}},
+		"UTF-16":                           {"\xff\xfe" + strings.Join(strings.Split(object("a"), ""), "\x00") + "\x00", []string{"Thing/a"}},
 		"JSON":                             {`{"apiVersion":"v1","kind":"Thing","metadata":{"name":"a"}}`, []string{"Thing/a"}},
 		"JSON after JSON":                  {`{"apiVersion":"v1","kind":"Thing","metadata":{"name":"a"}}` + "\n" + `{"apiVersion":"v1","kind":"Thing","metadata":{"name":"b"}}`, []string{"Thing/a", "Thing/b"}},
 		"JSON indented by tabs":            {"{\n\t\"apiVersion\": \"v1\",\n\t\"kind\": \"Thing\",\n\t\"metadata\": {\"name\": \"a\"}\n}", []string{"Thing/a"}},

@@ -55,6 +55,21 @@ func checkSize(root *yaml.Node) error {
 	return total.check()
 }
 
+// CheckAliases rejects YAML that is small but expands beyond the limits, before another library expands it.
+func CheckAliases(text []byte) error {
+	if !bytes.Contains(text, []byte("&")) {
+		return nil
+	}
+	decoder := yaml.NewDecoder(bytes.NewReader(text))
+	var document yaml.Node
+	for decoder.Decode(&document) == nil { // the caller's parser reports invalid YAML
+		if err := checkSize(&document); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 func (s size) check() error {
 	switch {
 	case s.bytes > MaxDocument:
@@ -159,18 +174,35 @@ func lookup(n *yaml.Node, name string) (key, value *yaml.Node) {
 
 // Find returns the position of a field such as spec.metrics[0].name, or of its closest existing parent.
 func (d *Document) Find(path string) Position {
+	if d.Origin != nil {
+		return d.Origin.find(d, path)
+	}
+	at, _ := d.locate(path)
+	return at
+}
+
+// locate also returns the field's value, or nil if the position is that of a parent.
+func (d *Document) locate(path string) (Position, *yaml.Node) {
 	if d.root == nil {
-		return d.Position
+		return d.Position, nil
 	}
 	at, n := d.Position, d.root
 	for path != "" {
 		next, pos, rest := descend(n, path)
 		if next == nil {
-			break
+			return at, nil
 		}
 		at, n, path = d.from.position(pos), next, rest
 	}
-	return at
+	return at, resolved(n)
+}
+
+// Text returns the value of a field as it is written, or "" if the field is missing or is not a scalar.
+func (d *Document) Text(path string) string {
+	if _, n := d.locate(path); n != nil {
+		return n.Value
+	}
+	return ""
 }
 
 // descend follows one path element. It prefers the longest matching key, because keys may contain dots.

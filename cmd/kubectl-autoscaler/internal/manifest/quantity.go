@@ -5,6 +5,7 @@ import (
 	"maps"
 	"regexp"
 	"slices"
+	"strings"
 )
 
 // extreme matches numbers that resource.Quantity would take minutes to expand. Real exponents have at most two
@@ -18,7 +19,7 @@ func ExtremeQuantity(object map[string]any) string { return findExtreme(object["
 func findExtreme(value any, path string) string {
 	switch v := value.(type) {
 	case string:
-		if extreme.MatchString(v) {
+		if extreme.MatchString(strings.TrimSpace(v)) {
 			return path
 		}
 	case []any:

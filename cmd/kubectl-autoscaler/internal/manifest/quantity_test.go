@@ -24,3 +24,9 @@ func TestFC13_ExtremeQuantitiesAreFoundBeforeTheyAreDecoded(t *testing.T) {
 	}
 	assert.Empty(t, ExtremeQuantity(map[string]any{"kind": "Thing"}))
 }
+
+func TestExtremeQuantity(t *testing.T) {
+	t.Run("sees through the spaces that the parser trims", func(t *testing.T) {
+		assert.Equal(t, "spec.value", ExtremeQuantity(map[string]any{"spec": map[string]any{"value": "\u00a01e-2147483648"}}))
+	})
+}

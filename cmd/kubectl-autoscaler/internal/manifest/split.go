@@ -6,6 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+
+	"example.com/platform/autoscale-operator/internal/textfile"
 )
 
 // splitter splits a stream into documents at lines that start with ---.
@@ -13,7 +15,6 @@ type splitter struct {
 	in *bufio.Reader
 	// line and read count the lines and bytes consumed.
 	line, read int
-	started    bool
 	// separatorError is reported with the next document.
 	separatorError string
 }
@@ -22,24 +23,18 @@ type splitter struct {
 type chunk struct {
 	text []byte
 	line int
-	// problem is set instead of text if the document is invalid.
+	// problem is set if the document is invalid. The text may then be incomplete.
 	problem string
 }
 
 func newSplitter(in io.Reader) *splitter {
-	return &splitter{in: bufio.NewReaderSize(in, 64<<10)}
+	return &splitter{in: bufio.NewReaderSize(textfile.NewReader(in), 64<<10)}
 }
 
 var errFileTooLarge = fmt.Errorf("the file is larger than %d MiB", maxFile>>20)
 
 // next returns the next document, which may be empty, or io.EOF.
 func (s *splitter) next() (chunk, error) {
-	if !s.started {
-		s.started = true
-		if err := s.skipBOM(); err != nil {
-			return chunk{}, err
-		}
-	}
 	c := chunk{line: s.line + 1, problem: s.separatorError}
 	s.separatorError = ""
 	size := 0
@@ -79,11 +74,10 @@ func (c *chunk) last(size int, err error) (chunk, error) {
 // add appends part. size is the document's size including part.
 func (c *chunk) add(part []byte, size int) {
 	switch {
-	case c.problem != "":
-	case size > MaxDocument:
-		c.text, c.problem = nil, fmt.Sprintf("the document is larger than %d MiB, the API server's limit", MaxDocument>>20)
-	default:
+	case size <= MaxDocument:
 		c.text = append(c.text, part...)
+	case c.problem == "":
+		c.problem = fmt.Sprintf("the document is larger than %d MiB, the API server's limit", MaxDocument>>20)
 	}
 }
 
@@ -100,19 +94,6 @@ func (s *splitter) skipLine(ends bool) error {
 		case err != nil && !errors.Is(err, bufio.ErrBufferFull):
 			return err
 		}
-	}
-	return nil
-}
-
-// skipBOM discards a UTF-8 byte order mark and rejects UTF-16.
-func (s *splitter) skipBOM() error {
-	mark, _ := s.in.Peek(3) // the first read returns any error again
-	switch {
-	case bytes.Equal(mark, []byte("\xef\xbb\xbf")):
-		_, err := s.in.Discard(3)
-		return err
-	case bytes.HasPrefix(mark, []byte("\xff\xfe")), bytes.HasPrefix(mark, []byte("\xfe\xff")):
-		return errors.New("the file is UTF-16; save it as UTF-8")
 	}
 	return nil
 }

@@ -1,6 +1,7 @@
 package manifest
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -16,7 +17,7 @@ const Stdin = "-"
 
 // Read reads files, directories and "-". It records errors in the set and continues.
 func (s *Source) Read(paths ...string) *Set {
-	set := &Set{opened: map[string]bool{}}
+	set := newSet()
 	for _, path := range paths {
 		set.startFile()
 		switch {
@@ -35,13 +36,28 @@ func (s *Source) Read(paths ...string) *Set {
 	return set
 }
 
+func newSet() *Set { return &Set{Skipped: map[string]bool{}, opened: map[string]bool{}} }
+
+// ReadText reads text as if it were the file of that name.
+func (s *Source) ReadText(name string, text []byte) *Set {
+	set := newSet()
+	s.readStream(set, name, bytes.NewReader(text))
+	return set
+}
+
 func (set *Set) addError(at Position, message string) {
+	if set.forgives == nil || !set.forgives() {
+		set.add(ReadError{Position: at, Message: message})
+	}
+}
+
+func (set *Set) add(e ReadError) {
 	set.fileErrors++
 	if set.fileErrors > maxFileErrors {
-		set.abortFile(at, fmt.Sprintf("%d errors; the rest of the file was skipped", set.fileErrors))
+		set.abortFile(e.Position, fmt.Sprintf("%d errors; the rest of the file was skipped", set.fileErrors))
 		return
 	}
-	set.Errors = append(set.Errors, ReadError{Position: at, Message: message})
+	set.Errors = append(set.Errors, e)
 }
 
 func (set *Set) abortFile(at Position, why string) {
@@ -61,27 +77,44 @@ func (s *Source) readPath(set *Set, path string) {
 		s.readFile(set, path)
 		return
 	}
+	set.folder = path
+	defer func() { set.folder = "" }()
+	s.readFolder(set, path)
+}
+
+func (s *Source) readFolder(set *Set, folder string) {
 	found := false
-	err = filepath.WalkDir(path, func(inside string, entry fs.DirEntry, err error) error {
+	// The trailing separator makes the walk follow a folder that is a symbolic link.
+	root := strings.TrimSuffix(folder, string(filepath.Separator)) + string(filepath.Separator)
+	err := filepath.WalkDir(root, func(path string, entry fs.DirEntry, err error) error {
 		set.startFile()
 		switch {
 		case set.full:
 			return fs.SkipAll
 		case err != nil:
-			set.addError(Position{File: inside}, reason(err))
-		case entry.IsDir():
-			if inside != path && !s.Recursive {
-				return fs.SkipDir
-			}
-		case slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(inside)) && !isSpecial(inside):
+			set.addError(Position{File: path}, reason(err))
+		case path == root:
+		case entry.IsDir() && s.skipsFolder(folder, path):
+			return fs.SkipDir
+		case entry.IsDir() || !s.isCandidate(path):
+		default:
 			found = true
-			s.readFile(set, inside)
+			s.readFound(set, folder, path)
 		}
 		return nil
 	})
 	if err == nil && !found {
-		set.addError(Position{File: path}, "the folder has no .yaml, .yml or .json file; use -R to include subfolders")
+		set.addError(Position{File: folder}, "the folder has no .yaml, .yml or .json file; use -R to include subfolders")
 	}
+}
+
+func (s *Source) skipsFolder(folder, path string) bool {
+	return !s.Recursive || filepath.Base(path) == ".git" || s.excludes(folder, path)
+}
+
+func (s *Source) isCandidate(path string) bool {
+	hasExtension := slices.Contains([]string{".yaml", ".yml", ".json"}, strings.ToLower(filepath.Ext(path)))
+	return (hasExtension || s.Ours != nil && IsKustomization(path)) && !isSpecial(path)
 }
 
 // isSpecial reports whether path is not a regular file. Reading a pipe or device could block forever.
@@ -90,13 +123,19 @@ func isSpecial(path string) bool {
 	return err == nil && !info.Mode().IsRegular() // Open returns any error again
 }
 
+// isNew is true once for each path.
+func (set *Set) isNew(path string) bool {
+	clean := filepath.Clean(path)
+	isNew := !set.opened[clean]
+	set.opened[clean] = true
+	return isNew
+}
+
 // readFile skips files that were already read.
 func (s *Source) readFile(set *Set, path string) {
-	clean := filepath.Clean(path)
-	if set.opened[clean] {
+	if !set.isNew(path) {
 		return
 	}
-	set.opened[clean] = true
 	file, err := os.Open(path) //nolint:gosec // the file that the user named
 	if err != nil {
 		set.addError(Position{File: path}, reason(err))
@@ -109,9 +148,13 @@ func (s *Source) readFile(set *Set, path string) {
 func (s *Source) readStream(set *Set, name string, in io.Reader) {
 	set.Files++
 	set.startFile()
+	defer func() { set.forgives = nil }()
 	documents := newSplitter(in)
 	for !set.skipFile {
 		c, err := documents.next()
+		if set.folder != "" && s.Ours != nil {
+			set.forgives = func() bool { return s.forgives(set, name, c) }
+		}
 		switch {
 		case errors.Is(err, io.EOF):
 			return

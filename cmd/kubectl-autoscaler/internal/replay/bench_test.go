@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"example.com/platform/autoscale-operator/cmd/internal/config"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/validate"
 )
@@ -48,7 +47,7 @@ func BenchmarkReplay(b *testing.B) {
 				for b.Loop() {
 					load := recording{values: values}
 					streams := cli.Streams{In: &load, Out: io.Discard, Err: io.Discard}
-					c := Command(streams, &Platform{Load: config.LoadDefaults, Validate: validate.Schema})
+					c := Command(streams, &Platform{Defaults: validate.Defaults, Validate: validate.Schema})
 					c.SilenceUsage, c.SilenceErrors = true, true
 					if code := cli.Execute(b.Context(), c, streams, []string{"-f", "testdata/order-service.yaml", "--load", "-", "--compare", "hpa", "-o", format}); code != cli.ExitOK {
 						b.Fatalf("exit status %d", code)

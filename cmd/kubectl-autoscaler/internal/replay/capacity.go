@@ -23,7 +23,7 @@ func (s *input) parseCapacities(given []string) ([]simulate.Capacity, error) {
 	if err != nil {
 		return nil, err
 	}
-	capacities := make([]simulate.Capacity, len(policy.Metrics))
+	capacities := make([]simulate.Capacity, len(s.autoscaler.Spec.Metrics))
 	for i := range capacities {
 		m := &policy.Metrics[i]
 		capacities[i] = simulate.Capacity{

@@ -17,6 +17,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/installation"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/report"
 	"example.com/platform/autoscale-operator/internal/loadfile"
 	"example.com/platform/autoscale-operator/scaling/simulate"
@@ -25,8 +26,9 @@ import (
 const long = `Replay recorded load through the operator's policy, with a simulated clock and simulated pod
 startup. The command needs no cluster.
 
-The load must be the total of the service, regardless of the profile's semantics. Gaps and
-NaN count as invalid samples. spec.paused and spec.dryRun are ignored.
+The load must be the total of the service, in the unit of the metric's target: for a CPU
+utilization, the sum of all pods' percentages. Gaps and NaN count as invalid samples. An
+AutoScaler without metrics needs only --from and --to. spec.paused and spec.dryRun are ignored.
 
 --compare runs the same load through an HPA, the same AutoScaler with a forecast, or other
 manifests. All are measured against the same capacity per replica.`
@@ -43,13 +45,16 @@ const example = `  # What would this policy have done on a day that was recorded
   # The last week, read from Prometheus with the profile's query
   kubectl autoscaler replay -f autoscaler.yaml,profile.yaml --prometheus http://localhost:9090 --from 168h
 
+  # A Grafana export in local time, with several series
+  kubectl autoscaler replay -f autoscaler.yaml --load export.csv --column web --timezone Europe/Berlin
+
   # Two metrics, and a chart for a pull request
   kubectl autoscaler replay -f autoscaler.yaml --load requests=r.json --load queue=q.csv -o png > replay.png`
 
 // Platform injects the dependencies that would double the packages of the standalone replay binary.
 type Platform struct {
-	// Load reads the operator's configuration file.
-	Load func(path string) (v1alpha1.Defaults, v1alpha1.Limits, error)
+	// Defaults parses the operator's configuration.
+	Defaults func(*installation.Installation) (v1alpha1.Defaults, v1alpha1.Limits, error)
 	// Validate checks an object against its CRD's schema.
 	Validate func(ctx context.Context, obj any) field.ErrorList
 }
@@ -60,6 +65,7 @@ type options struct {
 	now        func() time.Time
 	files      []string
 	name       string
+	namespace  string
 	config     string
 	loads      []string
 	columns    []string
@@ -77,6 +83,8 @@ type options struct {
 }
 
 const maxReadyAfter = 24 * time.Hour
+
+var errOneSource = errors.New("specify exactly one of --load FILE and --prometheus URL")
 
 var formats = map[string]func(io.Writer, *report.Options) report.Writer{
 	"table": report.NewTable, "chart": report.NewText, "csv": report.NewCSV, "json": report.NewJSON,
@@ -101,8 +109,9 @@ func Command(streams cli.Streams, platform *Platform) *cobra.Command {
 	}
 	flags := c.Flags()
 	flags.StringSliceVarP(&o.files, "filename", "f", nil, "Files or folders with the AutoScaler and its MetricProfiles, - for standard input. NAME selects one of several AutoScalers.")
+	flags.StringVarP(&o.namespace, "namespace", "n", "", "Namespace of an AutoScaler that has none. Only queries need it.")
 	if platform != nil {
-		flags.StringVar(&o.config, "config", "", "The operator's configuration file, for its defaults and limits.")
+		flags.StringVar(&o.config, "config", "", "Helm values of the operator's chart, or its configuration file, for the defaults, limits and label matchers.")
 	}
 	flags.StringArrayVar(&o.loads, "load", nil, "The recorded load: the JSON of a range query, or CSV; - for standard input. With several metrics METRIC=FILE for each, or one CSV whose first line names them. The arrivals of a backlog are METRIC:arrivals.")
 	flags.StringArrayVar(&o.columns, "column", nil, "Name or position of the CSV column with the load, if there are several. With several metrics METRIC=COLUMN for each.")
@@ -129,8 +138,8 @@ func (o *options) validateFlags() error {
 	switch {
 	case !known:
 		return fmt.Errorf("--output %q: it must be one of %s", o.output, strings.Join(slices.Sorted(maps.Keys(formats)), ", "))
-	case (o.prometheus == "") == (len(o.loads) == 0):
-		return errors.New("specify exactly one of --load FILE and --prometheus URL")
+	case o.prometheus != "" && len(o.loads) > 0:
+		return errOneSource
 	case o.prometheus != "" && o.from == "":
 		return errors.New("--prometheus requires --from, as in --from 168h")
 	case o.readyAfter < 0 || o.readyAfter > maxReadyAfter:
@@ -169,6 +178,9 @@ func (o *options) run(ctx context.Context) error {
 	}
 	defer load.close()
 	in.warnOfBacklogs(o.warn)
+	if o.prometheus == "" {
+		in.explainLoads(o.streams.Err)
+	}
 	return o.simulate(ctx, in, baselines, load)
 }
 

@@ -22,20 +22,17 @@ func (o *options) openFiles(ctx context.Context, l *load, s *input, from, to tim
 	if err != nil {
 		return err
 	}
-	format := o.format
-	format.Warn = o.warn
 	var files []*trace.File
 	for _, text := range o.loads {
 		names, path := l.parseFlag(text)
 		if err := l.checkMetricName(path); err != nil {
 			return err
 		}
-		file, err := trace.Open(ctx, path, trace.Options{Options: format, Stdin: o.streams.In, Series: s.series(names)})
+		file, err := o.openFile(ctx, l, path, s.series(names))
 		if err != nil {
 			return err
 		}
 		files = append(files, file)
-		l.stop = append(l.stop, file.Close)
 		found, err := findColumns(file, names, chosen)
 		if err != nil {
 			return withFileName(file.Name(), err)
@@ -62,6 +59,31 @@ func (o *options) openFiles(ctx context.Context, l *load, s *input, from, to tim
 		return sum / float64(len(files))
 	}
 	return nil
+}
+
+// openTimes reads the times of the first file and none of its values.
+func (o *options) openTimes(ctx context.Context, l *load, from, to time.Time) error {
+	file, err := o.openFile(ctx, l, o.loads[0], nil)
+	if err != nil {
+		return err
+	}
+	cursor, err := trace.NewCursor(trace.Between(file.Rows(ctx), from, to), o.step)
+	if err != nil {
+		return withFileName(file.Name(), err)
+	}
+	l.add(cursor)
+	l.fractionRead = func(time.Time) float64 { return file.Progress() }
+	return nil
+}
+
+func (o *options) openFile(ctx context.Context, l *load, path string, series trace.Labels) (*trace.File, error) {
+	format := o.format
+	format.Warn = o.warn
+	file, err := trace.Open(ctx, path, trace.Options{Options: format, Stdin: o.streams.In, Series: series})
+	if err == nil {
+		l.stop = append(l.stop, file.Close)
+	}
+	return file, err
 }
 
 // withFileName adds the file name unless the error has it already.

@@ -1,15 +1,19 @@
 package replay
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"strings"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/installation"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/manifest"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/report"
 	"example.com/platform/autoscale-operator/scaling/simulate"
@@ -24,6 +28,8 @@ type input struct {
 	objects    objects
 	platform   platform
 	capacities []simulate.Capacity
+	// lacksNamespace is true if neither the manifest nor a flag names one.
+	lacksNamespace bool
 }
 
 // platform has the operator's defaults and validation.
@@ -31,6 +37,10 @@ type platform struct {
 	validate func(obj any) field.ErrorList
 	defaults v1alpha1.Defaults
 	limits   v1alpha1.Limits
+	// chartProfiles stand in for the profiles of these names that the files lack.
+	chartProfiles map[string]*v1alpha1.MetricProfile
+	// namespace applies to AutoScalers without one.
+	namespace string
 }
 
 // readInput loads the selected AutoScaler and its profiles.
@@ -40,28 +50,42 @@ func (o *options) readInput(ctx context.Context) (*input, error) {
 		return nil, err
 	}
 	where := "-f " + strings.Join(o.files, ",")
-	s := &input{objects: given, platform: platform{limits: v1alpha1.DefaultLimits, validate: func(any) field.ErrorList { return nil }}}
-	if o.platform != nil {
-		s.platform.validate = func(obj any) field.ErrorList { return o.platform.Validate(ctx, obj) }
-	}
-	if o.config != "" {
-		if s.platform.defaults, s.platform.limits, err = o.platform.Load(o.config); err != nil {
-			return nil, err
-		}
+	s := &input{objects: given}
+	if s.platform, err = o.readPlatform(ctx); err != nil {
+		return nil, err
 	}
 	chosen, err := choose(given.autoscalers, o.name, where)
 	if err != nil {
 		return nil, err
 	}
+	namespace := chosen.Object.GetNamespace()
+	if namespace != "" && o.namespace != "" && namespace != o.namespace {
+		return nil, fmt.Errorf("the AutoScaler is in namespace %q, but --namespace is %q; leave one of them out", namespace, o.namespace)
+	}
+	s.lacksNamespace = namespace == "" && o.namespace == ""
 	if s.autoscaler, s.profiles, err = s.platform.prepare(chosen, given.profiles); err != nil {
 		return nil, err
 	}
 	for i, p := range s.profiles {
-		if m := &s.autoscaler.Spec.Metrics[i]; p == nil {
+		if m := &s.autoscaler.Spec.Metrics[i]; p == nil && m.MetricProfileRef != "" {
 			fmt.Fprintf(o.streams.Err, "warning: metric %s: MetricProfile %q is not in the files; its value is treated as the load of the whole service (Total)\n", m.Name, m.MetricProfileRef)
 		}
 	}
 	return s, nil
+}
+
+func (o *options) readPlatform(ctx context.Context) (platform, error) {
+	p := platform{limits: v1alpha1.DefaultLimits, validate: func(any) field.ErrorList { return nil }, namespace: cmp.Or(o.namespace, metav1.NamespaceDefault)}
+	in, err := installation.Read(o.config)
+	if err != nil {
+		return p, err
+	}
+	if p.chartProfiles, err = in.ChartProfiles(); err != nil || o.platform == nil {
+		return p, err
+	}
+	p.validate = func(obj any) field.ErrorList { return o.platform.Validate(ctx, obj) }
+	p.defaults, p.limits, err = o.platform.Defaults(in)
+	return p, err
 }
 
 func choose(all []*manifest.Document, name, where string) (*manifest.Document, error) {
@@ -87,27 +111,40 @@ func (p *platform) prepare(from *manifest.Document, profiles map[string]*manifes
 	if err != nil {
 		return nil, nil, err
 	}
+	a.Namespace = cmp.Or(a.Namespace, p.namespace)
 	v1alpha1.Default(a, p.defaults)
 	if errs := append(p.validate(a), spec.ValidateAutoScaler(a, p.limits)...); len(errs) > 0 {
 		return nil, nil, withPositions(from, errs)
 	}
 	used := make([]*v1alpha1.MetricProfile, len(a.Spec.Metrics))
 	for i := range used {
-		given, ok := profiles[a.Spec.Metrics[i].MetricProfileRef]
-		if !ok {
-			continue
-		}
-		if used[i], err = decodeProfile(given); err != nil {
+		if used[i], err = p.profile(a.Spec.Metrics[i].MetricProfileRef, profiles); err != nil {
 			return nil, nil, err
 		}
-		if errs := append(p.validate(used[i]), spec.ValidateMetricProfile(used[i])...); len(errs) > 0 {
-			return nil, nil, withPositions(given, errs)
+		if used[i] == nil {
+			continue
 		}
 		if errs := spec.CheckParameters(a, i, used[i]); len(errs) > 0 {
 			return nil, nil, withPositions(from, errs)
 		}
 	}
 	return a, used, nil
+}
+
+// profile returns a profile of the files or else of the chart, or nil.
+func (p *platform) profile(name string, profiles map[string]*manifest.Document) (*v1alpha1.MetricProfile, error) {
+	given, ok := profiles[name]
+	if !ok || name == "" {
+		return p.chartProfiles[name], nil
+	}
+	profile, err := decodeProfile(given)
+	if err != nil {
+		return nil, err
+	}
+	if errs := append(p.validate(profile), spec.ValidateMetricProfile(profile)...); len(errs) > 0 {
+		return nil, withPositions(given, errs)
+	}
+	return profile, nil
 }
 
 func withPositions(d *manifest.Document, errs field.ErrorList) error {
@@ -140,6 +177,15 @@ func (s *input) warnOfBacklogs(warn func(string)) {
 	if len(names) > 0 {
 		warn(strings.Join(names, ", ") + ": the queue length is replayed as recorded; " +
 			"simulated replicas do not drain it")
+	}
+}
+
+// explainLoads says how a file is read for the HPA's metric types, whose dashboards usually show an average instead.
+func (s *input) explainLoads(out io.Writer) {
+	for i := range s.autoscaler.Spec.Metrics {
+		if m := &s.autoscaler.Spec.Metrics[i]; m.SourceTarget() != nil {
+			fmt.Fprintf(out, "note: metric %s: the load is read as %s\n", m.Name, cli.Escape(describeLoad(m)))
+		}
 	}
 }
 

@@ -67,16 +67,43 @@ func (o *options) openLoad(ctx context.Context, s *input) (*load, error) {
 		return nil, fmt.Errorf("--from %s is not before --to %s", o.from, o.to)
 	}
 	l := &load{columns: s.columns()}
-	if o.prometheus != "" {
-		err = o.queryPrometheus(ctx, l, s, from, to)
-	} else {
+	switch {
+	case len(l.columns) == 0:
+		err = o.openPeriod(ctx, l, from, to)
+	case o.prometheus != "":
+		err = s.explainEmpty(l, o.queryPrometheus(ctx, l, s, from, to))
+	case len(o.loads) > 0:
 		err = o.openFiles(ctx, l, s, from, to)
+	default:
+		err = errOneSource
 	}
 	if err != nil {
 		return nil, errors.Join(err, l.close())
 	}
 	l.rows, l.valid = make([][]trace.Cell, len(l.cursors)), make([]bool, len(l.cursors))
 	return l, nil
+}
+
+// openPeriod supplies only the time, for an AutoScaler that has schedules and no metric.
+func (o *options) openPeriod(ctx context.Context, l *load, from, to time.Time) error {
+	if len(o.loads) > 0 {
+		o.warn("the AutoScaler has no metric, so --load only sets the period")
+		return o.openTimes(ctx, l, from, to)
+	}
+	if to.IsZero() {
+		to = o.now().Truncate(time.Second)
+	}
+	if from.IsZero() || !from.Before(to) {
+		return errors.New("the AutoScaler has no metric and needs no load; pass the period with --from and --to, as in --from 168h")
+	}
+	oneRow := func(yield func(trace.Row, error) bool) { yield(trace.Row{At: from.UnixMicro()}, nil) }
+	cursor, err := trace.NewCursor(oneRow, to.Sub(from))
+	if err != nil {
+		return err
+	}
+	l.add(cursor)
+	l.fractionRead = func(at time.Time) float64 { return at.Sub(from).Seconds() / to.Sub(from).Seconds() }
+	return nil
 }
 
 // parseTime accepts RFC 3339, a duration before now, or Unix seconds.
@@ -108,6 +135,9 @@ func (s *input) series(names []string) trace.Labels {
 		query, err := spec.MetricQuery(s.autoscaler, i, p)
 		if err != nil {
 			continue // profiles are already validated
+		}
+		if s.lacksNamespace {
+			return trace.Labels{query.Series.Target: query.Target}
 		}
 		return trace.Labels{query.Series.Namespace: query.Namespace, query.Series.Target: query.Target}
 	}

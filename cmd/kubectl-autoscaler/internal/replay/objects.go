@@ -24,19 +24,23 @@ import (
 const (
 	kindAutoScaler = "AutoScaler"
 	kindProfile    = "MetricProfile"
+	kindDeployment = "Deployment"
 	kindHPA        = "HorizontalPodAutoscaler"
 )
 
 // objects are the input documents. They are decoded only when used.
 type objects struct {
-	autoscalers, hpas []*manifest.Document
-	profiles          map[string]*manifest.Document
+	autoscalers, hpas, deployments []*manifest.Document
+	profiles                       map[string]*manifest.Document
 }
 
 func (o *options) readObjects(files []string) (objects, error) {
 	ours, hpas := v1alpha1.GroupVersion.String(), autoscalingv2.SchemeGroupVersion.String()
-	source := manifest.Source{In: o.streams.In, Keep: func(apiVersion, kind string) bool {
+	isReplayed := func(apiVersion, kind string) bool {
 		return apiVersion == ours && (kind == kindAutoScaler || kind == kindProfile) || apiVersion == hpas && kind == kindHPA
+	}
+	source := manifest.Source{In: o.streams.In, Ours: isReplayed, Keep: func(apiVersion, kind string) bool {
+		return isReplayed(apiVersion, kind) || kind == kindDeployment
 	}}
 	set := source.Read(files...)
 	var errs []error
@@ -48,6 +52,8 @@ func (o *options) readObjects(files []string) (objects, error) {
 		switch d.Object.GetKind() {
 		case kindAutoScaler:
 			found.autoscalers = append(found.autoscalers, d)
+		case kindDeployment:
+			found.deployments = append(found.deployments, d)
 		case kindProfile:
 			found.profiles[d.Object.GetName()] = d
 		default:
@@ -57,9 +63,36 @@ func (o *options) readObjects(files []string) (objects, error) {
 	return found, errors.Join(errs...)
 }
 
+// strictSpec hides the decoder of MetricSpec, which reports neither unknown fields nor where a type is wrong.
+type strictSpec struct {
+	v1alpha1.AutoScalerSpec
+	Metrics []struct {
+		plainMetric
+		TargetPerReplica v1alpha1.Quantity `json:"targetPerReplica"`
+	} `json:"metrics"`
+}
+
+type plainMetric v1alpha1.MetricSpec
+
 func decodeAutoScaler(d *manifest.Document) (*v1alpha1.AutoScaler, error) {
-	a := &v1alpha1.AutoScaler{TypeMeta: typeMeta(d)}
-	return a, decode(d, &a.ObjectMeta, &a.Spec)
+	specJSON, err := json.Marshal(d.Object.Object["spec"])
+	if err != nil {
+		return nil, err
+	}
+	if errs := v1alpha1.UnquotedFractions(specJSON); len(errs) > 0 {
+		return nil, withPositions(d, errs)
+	}
+	var errs []error
+	for _, hint := range v1alpha1.NumberHints(specJSON) {
+		path, _, _ := strings.Cut(hint, ": ")
+		errs = append(errs, fmt.Errorf("%s: %s", d.Find(path), hint))
+	}
+	a := &v1alpha1.AutoScaler{TypeMeta: typeMeta(d), Spec: v1alpha1.AutoScalerSpec{MinReplicas: v1alpha1.DefaultMinReplicas}}
+	if err := errors.Join(append(errs, decode(d, &a.ObjectMeta, &strictSpec{}))...); err != nil {
+		return nil, err
+	}
+	_, err = decodeField(d, "spec", &a.Spec)
+	return a, err
 }
 
 func decodeProfile(d *manifest.Document) (*v1alpha1.MetricProfile, error) {

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"time"
 
-	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/trace"
 	"example.com/platform/autoscale-operator/scaling/prometheus"
 	"example.com/platform/autoscale-operator/scaling/spec"
@@ -44,22 +43,4 @@ func (o *options) queryPrometheus(ctx context.Context, l *load, s *input, from, 
 	}
 	l.fractionRead = func(at time.Time) float64 { return at.Sub(from).Seconds() / to.Sub(from).Seconds() }
 	return nil
-}
-
-func (s *input) query(w *column) (string, error) {
-	name, p := s.autoscaler.Spec.Metrics[w.metric].Name, s.profiles[w.metric]
-	switch {
-	case p == nil:
-		return "", fmt.Errorf("metric %s: its MetricProfile, which has the query, is not in the files; pass it with -f", name)
-	case p.Spec.Semantics == v1alpha1.SemanticsPerReplicaAverage:
-		return "", fmt.Errorf("metric %s: the query of MetricProfile %q returns an average per replica; record the total, and pass it with --load", name, p.Name)
-	}
-	query, err := spec.MetricQuery(s.autoscaler, w.metric, p)
-	if err != nil {
-		return "", fmt.Errorf("metric %s: %w", name, err)
-	}
-	if w.arrivals {
-		return query.ArrivalRate, nil
-	}
-	return query.Load, nil
 }

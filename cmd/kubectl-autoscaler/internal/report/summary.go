@@ -41,6 +41,9 @@ var statistics = []struct {
 	{"flaps", "changes reversed within " + simulate.FlapsWithin.String(), func(s *simulate.Summary) string { return fmt.Sprint(s.Flaps) }},
 }
 
+// loadStatistics mean nothing for an AutoScaler without metrics.
+var loadStatistics = []string{"over the need", "under-provisioned", "missing capacity", "worst shortfall", "load unknown"}
+
 func worst(s *simulate.Summary) string {
 	if s.Worst.Missing() <= 0 {
 		return "none"
@@ -86,6 +89,9 @@ func percent(v float64) string {
 func summaryRows(s *Options, summaries []simulate.Summary) []row {
 	rows := []row{{label: "SUMMARY", texts: s.Autoscalers}}
 	for _, f := range statistics {
+		if len(s.Metrics) == 0 && slices.Contains(loadStatistics, f.label) {
+			continue
+		}
 		r := row{label: f.label, help: f.help}
 		for i := range summaries {
 			r.texts = append(r.texts, f.text(&summaries[i]))

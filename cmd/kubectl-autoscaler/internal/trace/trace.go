@@ -130,6 +130,9 @@ func (s *span) recorded() []string {
 	return []string{"from " + FormatTime(s.first) + " to " + FormatTime(s.last)}
 }
 
+// ErrEmptyRange means that a recording has no row between --from and --to.
+var ErrEmptyRange = errors.New("no value is in the requested range")
+
 // emptyRangeError names the requested range and, if known, the recorded one.
 func emptyRangeError(from, to time.Time, recorded []string) error {
 	requested := ""
@@ -139,9 +142,9 @@ func emptyRangeError(from, to time.Time, recorded []string) error {
 	if !to.IsZero() {
 		requested += " to " + FormatTime(to.UnixMicro())
 	}
-	text := "no value is in the requested range," + requested
+	text := requested
 	if len(recorded) > 0 {
 		text += "; the recording is " + strings.Join(recorded, " and ")
 	}
-	return errors.New(text)
+	return fmt.Errorf("%w,%s", ErrEmptyRange, text)
 }

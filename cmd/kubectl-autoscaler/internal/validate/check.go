@@ -30,6 +30,10 @@ type item struct {
 	// refused is true if any finding is an error.
 	findings []Finding
 	refused  bool
+	// isUnchecked is true if the object is too malformed to be passed to the webhooks.
+	isUnchecked bool
+	// hasPlaceholder is true if a value is invalid only until a variable in it is replaced.
+	hasPlaceholder bool
 }
 
 func (i *item) key() types.NamespacedName {
@@ -44,6 +48,9 @@ func (i *item) addFinding(level Level, rule Rule, path, message string) {
 	i.findings = append(i.findings, Finding{
 		Level: level, Rule: rule, Position: pos, Object: i.name, Field: path, Message: message,
 	})
+	if i.Origin != nil {
+		i.findings[len(i.findings)-1].Kustomization = i.Origin.Generator
+	}
 	i.refused = i.refused || level == LevelError
 }
 
@@ -59,9 +66,9 @@ func title(u *unstructured.Unstructured) string {
 	return u.GetKind() + " " + name
 }
 
-// checkSchema runs the API server's steps before the validating webhooks, and stops where the API server would.
+// checkSchema runs the API server's steps before the validating webhooks.
 func (c *checker) checkSchema(ctx context.Context, d *manifest.Document) *item {
-	i := &item{Document: d, object: d.Object.DeepCopy(), name: title(d.Object)}
+	i := &item{Document: d, object: d.Object.DeepCopy(), name: title(d.Object), isUnchecked: true}
 	gvk := d.Object.GroupVersionKind()
 	if i.kind = c.kinds[gvk]; i.kind == nil {
 		i.addFinding(LevelError, RuleFields, "kind", fmt.Sprintf("there is no %s in %s; this version has %s", gvk.Kind, gvk.GroupVersion(), c.kinds))
@@ -78,20 +85,21 @@ func (c *checker) checkSchema(ctx context.Context, d *manifest.Document) *item {
 	for _, path := range unknown {
 		i.addFinding(LevelError, RuleFields, path, fmt.Sprintf("unknown field %q", path))
 	}
-	if i.refused {
+	if err != nil {
 		return i
 	}
 	if n := countValues(i.object.Object["spec"]); n > maxValues {
 		i.addFinding(LevelError, RuleSchema, "spec", fmt.Sprintf("it has %d fields and items; a valid object has far fewer than %d, so they were not checked", n, maxValues))
 		return i
 	}
-	if c.mutate(ctx, i) {
-		i.prepareForCreate(i.object)
-		if prefix := i.object.GetGenerateName(); i.object.GetName() == "" && prefix != "" {
-			i.object.SetName(c.generateName(i.object.GetNamespace(), prefix))
-		}
-		i.addErrors(RuleSchema, invalidError(i, i.validate(ctx, i.object)))
+	c.mutate(ctx, i)
+	i.prepareForCreate(i.object)
+	if prefix := i.object.GetGenerateName(); i.object.GetName() == "" && prefix != "" {
+		i.object.SetName(c.generateName(i.object.GetNamespace(), prefix))
 	}
+	errs := i.validate(ctx, i.object)
+	i.addErrors(RuleSchema, invalidError(i, errs))
+	i.isUnchecked = slices.ContainsFunc(errs, isOversized) || i.object.Object["spec"] == nil
 	return i
 }
 
@@ -123,21 +131,19 @@ func (k kinds) String() string {
 	return strings.Join(slices.Sorted(maps.Keys(names)), ", ") + " in " + v1alpha1.GroupVersion.String()
 }
 
-// mutate runs the mutating webhook.
-func (c *checker) mutate(ctx context.Context, i *item) bool {
+// mutate runs the mutating webhook. Its warnings explain the schema's errors.
+func (c *checker) mutate(ctx context.Context, i *item) {
 	if i.Kind != autoScalerKind {
-		return true
+		return
 	}
 	text, err := json.Marshal(i.object.Object)
 	if err == nil {
-		err = applyResponse(c.defaulter.Handle(ctx, request(text)), text, i.object)
+		response := c.defaulter.Handle(ctx, request(text))
+		i.addWarnings(RuleAdmission, response.Warnings)
+		err = applyResponse(response, text, i.object)
 	}
-	if err != nil {
-		i.addFinding(LevelError, RuleAdmission, "", err.Error())
-		return false
-	}
+	i.addErrors(RuleAdmission, err)
 	i.applyDefaults(i.object)
-	return true
 }
 
 // invalidError wraps errs as the API server does.
@@ -148,15 +154,34 @@ func invalidError(i *item, errs field.ErrorList) error {
 	return apierrors.NewInvalid(i.GroupKind(), i.object.GetName(), errs)
 }
 
-// addErrors adds a finding for each cause of err.
+// addErrors adds a finding for each cause of err, unless an earlier step has rejected the same field.
 func (i *item) addErrors(rule Rule, err error) {
+	rejected := map[string]bool{}
+	for _, f := range i.findings {
+		if f.Level == LevelError && f.Rule != RuleFields && rule != RuleServer && f.Field != "" {
+			rejected[f.Field] = true
+		}
+	}
 	for _, f := range causes(err) {
+		if isRejected(f.Field, rejected) {
+			continue
+		}
 		if strings.Contains(f.Message, errUnchecked.Error()) {
 			i.addFinding(LevelNote, rule, "", errUnchecked.Error())
 			continue
 		}
 		i.addFinding(LevelError, rule, f.Field, f.Message)
 	}
+}
+
+// isRejected reports whether a field or its parent is in rejected. A rule on all of spec says nothing about its fields.
+func isRejected(path string, rejected map[string]bool) bool {
+	for end := len(path); end > len("spec"); end = strings.LastIndexAny(path[:end], ".[") {
+		if rejected[path[:end]] {
+			return true
+		}
+	}
+	return false
 }
 
 // causes returns findings with only Field and Message set.

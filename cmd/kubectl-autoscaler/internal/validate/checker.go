@@ -3,6 +3,8 @@ package validate
 import (
 	"context"
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -12,15 +14,12 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/clock"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
-	"example.com/platform/autoscale-operator/cmd/internal/config"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/manifest"
 	"example.com/platform/autoscale-operator/scaling/spec"
 	"example.com/platform/autoscale-operator/webhook"
-	"example.com/platform/autoscale-operator/webhook/rules"
 )
 
 const (
@@ -30,62 +29,46 @@ const (
 	namespaceKind     = "Namespace"
 )
 
-// checker runs admission on a set of objects.
+// checker runs admission on one group of objects.
 type checker struct {
-	kinds       kinds
+	*repository
+	*group
 	defaulter   *webhook.AutoScalerDefaulter
 	autoscalers webhook.AutoScalerValidator
 	profiles    webhook.MetricProfileValidator
 	managers    *managers
 	store       *store
-	// configured is set by --config. complete means that objects missing from the files do not exist.
-	configured, complete bool
-	// defaultNamespace applies to objects without a namespace.
-	defaultNamespace func() (string, error)
-	// explicitNamespace is the value of --namespace.
-	explicitNamespace string
-	startTime         time.Time
-	// generateName returns an unused name.
-	generateName func(namespace, prefix string) string
+	startTime   time.Time
+	items       []*item
+
+	// own has the documents of the operator's kinds, and named their names. generated counts the generated names.
+	own       []*manifest.Document
+	named     map[types.NamespacedName]bool
+	generated int
+	// guessed has the documents whose namespace is the default one only for lack of knowledge.
+	guessed map[*manifest.Document]bool
 
 	// Positions of objects, for cross-references in findings.
 	positions        map[types.NamespacedName]manifest.Position
-	badProfiles      map[string]manifest.Position
 	managerPositions map[string]manifest.Position
 	deployments      []*manifest.Document
 }
 
-// newChecker uses the built-in limits and replica managers, and no rules, if c is nil.
-func newChecker(c *config.Config, now clock.PassiveClock) (*checker, error) {
-	configured := c != nil
-	if !configured {
-		c = config.Default()
-	}
-	all, err := loadKinds()
-	if err != nil {
-		return nil, err
-	}
-	managers, err := newManagers(c.Managers)
-	if err != nil {
-		return nil, err
-	}
-	platform, err := rules.New(c.Rules, c.Defaults.Defaults)
-	if err != nil {
-		return nil, err
-	}
-	w := newStore()
-	arbiter := binding.NewArbiter(binding.ArbiterOptions{Live: w, Clock: now, Managers: managers, IsValid: cachedIsValid(c.Limits)})
+func (r *repository) newChecker(g *group) *checker {
+	w, managers, c := newStore(), newManagers(r.registered), r.config
+	arbiter := binding.NewArbiter(binding.ArbiterOptions{Live: w, Clock: r.clock, Managers: managers, IsValid: cachedIsValid(c.Limits)})
 	w.isCandidate = arbiter.IsCandidate
 	return &checker{
-		kinds: all, defaulter: &webhook.AutoScalerDefaulter{Defaults: c.Defaults.Defaults},
+		repository: r, group: g, defaulter: &webhook.AutoScalerDefaulter{Defaults: c.Defaults.Defaults},
 		autoscalers: webhook.AutoScalerValidator{
 			Cached: w, Live: w, Arbiter: arbiter, Managers: managers,
-			Limits: c.Limits, Defaults: c.Defaults.Defaults, Rules: platform,
+			Limits: c.Limits, Defaults: c.Defaults.Defaults, MetricsAPIs: c.MetricsAPIs, Rules: r.rules,
 		},
 		profiles: webhook.MetricProfileValidator{Endpoints: c.EndpointNames(), Cached: w},
-		managers: managers, store: w, configured: configured, startTime: now.Now(),
-		positions: map[types.NamespacedName]manifest.Position{}, badProfiles: map[string]manifest.Position{}, managerPositions: map[string]manifest.Position{},
-	}, nil
+		managers: managers, store: w, startTime: r.clock.Now(),
+		named: map[types.NamespacedName]bool{}, guessed: map[*manifest.Document]bool{},
+		positions: map[types.NamespacedName]manifest.Position{}, managerPositions: map[string]manifest.Position{},
+	}
 }
 
 // cachedIsValid caches its results, because the first waiter is checked again for every later one.
@@ -102,62 +85,80 @@ func cachedIsValid(limits v1alpha1.Limits) func(*v1alpha1.AutoScaler) bool {
 }
 
 // keep reports whether a kind is relevant to validation.
-func (c *checker) keep(apiVersion, kind string) bool {
+func (r *repository) keep(apiVersion, kind string) bool {
 	gk := schema.FromAPIVersionAndKind(apiVersion, kind).GroupKind()
-	return gk.Group == v1alpha1.GroupVersion.Group || isDeployment(gk) || gk == schema.GroupKind{Kind: namespaceKind} || c.managers.Order(gk) >= 0
+	return gk.Group == v1alpha1.GroupVersion.Group || isDeployment(gk) || gk == schema.GroupKind{Kind: namespaceKind} || r.registered.Order(gk) >= 0
+}
+
+// isOurs goes by the kind alone only if a broken document has no apiVersion.
+func isOurs(apiVersion, kind string) bool {
+	if apiVersion == "" {
+		return kind == autoScalerKind || kind == metricProfileKind
+	}
+	group, _, _ := strings.Cut(apiVersion, "/")
+	return group == v1alpha1.GroupVersion.Group
 }
 
 func isDeployment(gk schema.GroupKind) bool {
 	return gk == schema.GroupKind{Group: appsv1.GroupName, Kind: deploymentKind}
 }
 
-// check validates all objects. Profiles go first, because they are applied before the AutoScalers that use them.
-func (c *checker) check(ctx context.Context, documents []*manifest.Document) ([]*item, error) {
-	var own []*manifest.Document
-	named := map[types.NamespacedName]bool{}
-	items := make([]*item, 0, len(documents))
-	for _, d := range documents {
+// checkDependencies stores what AutoScalers refer to. It validates the profiles, which are applied before them.
+func (c *checker) checkDependencies(ctx context.Context) error {
+	for _, d := range c.documents {
 		gk := d.Object.GroupVersionKind().GroupKind()
-		if err := c.setDefaultNamespace(d.Object, gk); err != nil {
-			return nil, err
+		if err := c.setDefaultNamespace(d, gk); err != nil {
+			return err
 		}
-		if gk.Group == v1alpha1.GroupVersion.Group {
-			own = append(own, d)
-			named[types.NamespacedName{Namespace: d.Object.GetNamespace(), Name: d.Object.GetName()}] = true
+		if gk.Group != v1alpha1.GroupVersion.Group {
+			c.items = append(c.items, c.addRelated(ctx, d, gk))
 			continue
 		}
-		items = append(items, c.addRelated(ctx, d, gk))
+		c.own = append(c.own, d)
+		c.named[types.NamespacedName{Namespace: d.Object.GetNamespace(), Name: d.Object.GetName()}] = true
 	}
-	generated := 0
-	c.generateName = func(namespace, prefix string) string {
-		for {
-			generated++
-			name := fmt.Sprintf("%s%05d", prefix, generated)
-			if !named[types.NamespacedName{Namespace: namespace, Name: name}] {
-				return name
-			}
-		}
+	return c.checkEach(ctx, func(kind string) bool { return kind == metricProfileKind })
+}
+
+// checkAutoScalers validates the remaining objects.
+func (c *checker) checkAutoScalers(ctx context.Context) error {
+	if err := c.checkEach(ctx, func(kind string) bool { return kind != metricProfileKind }); err != nil {
+		return err
 	}
-	for _, wanted := range []bool{true, false} {
-		for _, d := range own {
-			if err := ctx.Err(); err != nil {
-				return nil, err
-			}
-			if (d.Object.GetKind() == metricProfileKind) == wanted {
-				items = append(items, c.checkOwn(ctx, d))
-			}
-		}
-	}
-	for _, i := range items {
+	for _, i := range c.items {
 		c.checkNamespace(i)
 	}
 	for _, d := range c.deployments {
-		items = append(items, c.checkReplicas(d))
+		c.items = append(c.items, c.checkReplicas(d))
 	}
-	return items, nil
+	return nil
 }
 
-func (c *checker) setDefaultNamespace(u *unstructured.Unstructured, gk schema.GroupKind) error {
+func (c *checker) checkEach(ctx context.Context, wanted func(kind string) bool) error {
+	for _, d := range c.own {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		if wanted(d.Object.GetKind()) {
+			c.items = append(c.items, c.checkOwn(ctx, d))
+		}
+	}
+	return nil
+}
+
+// generateName returns an unused name.
+func (c *checker) generateName(namespace, prefix string) string {
+	for {
+		c.generated++
+		name := fmt.Sprintf("%s%05d", prefix, c.generated)
+		if !c.named[types.NamespacedName{Namespace: namespace, Name: name}] {
+			return name
+		}
+	}
+}
+
+func (c *checker) setDefaultNamespace(d *manifest.Document, gk schema.GroupKind) error {
+	u := d.Object
 	cluster := gk.Kind == namespaceKind || gk.Kind == metricProfileKind
 	meta, ok := u.Object["metadata"].(map[string]any)
 	if cluster || !ok || u.GetNamespace() != "" || meta["namespace"] != nil && meta["namespace"] != "" {
@@ -168,6 +169,7 @@ func (c *checker) setDefaultNamespace(u *unstructured.Unstructured, gk schema.Gr
 		return err
 	}
 	u.SetNamespace(namespace)
+	c.guessed[d] = c.isNamespaceOpen
 	return nil
 }
 
@@ -178,18 +180,27 @@ func (c *checker) checkNamespace(i *item) {
 	}
 }
 
+// checkOwn reports all errors of an object. The API server would stop after the first step that fails.
 func (c *checker) checkOwn(ctx context.Context, d *manifest.Document) *item {
 	i := c.checkSchema(ctx, d)
+	isInvalid, before := i.refused, len(i.findings)
 	switch {
-	case d.Object.GetKind() == metricProfileKind && i.refused:
-		c.badProfiles[d.Object.GetName()] = i.Position
-	case i.refused:
+	case i.excusePlaceholders() || i.isUnchecked:
 	case i.Kind == metricProfileKind:
 		c.admitProfile(ctx, i)
 	case i.Kind == autoScalerKind:
 		c.admitAutoScaler(ctx, i)
-	default:
+	case !isInvalid:
 		i.addFinding(LevelWarning, RuleSet, "kind", fmt.Sprintf("a %s is managed by the operator; the guard refuses other writers", i.Kind))
+	}
+	if isInvalid && len(i.findings) > before {
+		// Advice on an invalid object would distract from its errors.
+		errs := slices.DeleteFunc(i.findings[before:], func(f Finding) bool { return f.Level != LevelError })
+		i.findings = i.findings[:before+len(errs)]
+	}
+	i.excusePlaceholders()
+	if d.Object.GetKind() == metricProfileKind && i.refused {
+		c.badProfiles[d.Object.GetName()] = i.Position
 	}
 	return i
 }
@@ -231,16 +242,6 @@ func (c *checker) addRelated(ctx context.Context, d *manifest.Document, gk schem
 		c.store.namespaces[namespace.Name] = &namespace
 	}
 	return i
-}
-
-// deploymentOf decodes only metadata and replicas. Other fields may have quantities that hang the parser.
-func deploymentOf(u *unstructured.Unstructured) (*appsv1.Deployment, error) {
-	part := map[string]any{"metadata": u.Object["metadata"]}
-	if whole, ok := u.Object["spec"].(map[string]any); ok {
-		part["spec"] = map[string]any{"replicas": whole["replicas"]}
-	}
-	var deployment appsv1.Deployment
-	return &deployment, runtime.DefaultUnstructuredConverter.FromUnstructured(part, &deployment)
 }
 
 func managerKey(kind, namespace, name string) string { return kind + "/" + namespace + "/" + name }

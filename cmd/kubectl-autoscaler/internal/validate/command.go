@@ -15,9 +15,10 @@ import (
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
-	"example.com/platform/autoscale-operator/cmd/internal/config"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/installation"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/kube"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/kustomize"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/manifest"
 )
 
@@ -28,14 +29,17 @@ MetricProfiles are checked against the CRDs and the operator's webhooks, as if t
 created in order. Deployments, HorizontalPodAutoscalers, ScaledObjects, Namespaces and the
 replica managers of --config serve as context. Other kinds are only counted.
 
+In a folder, files that are not manifests, such as Helm templates and values, are skipped.
+Local kustomizations are rendered, and each is checked on its own.
+
 A MetricProfile or Deployment that is missing from the files causes a note, not a failure.
 --complete treats it as nonexistent, and --server adds a server-side dry run.
 
 Exit status: 0 if nothing would be refused, 1 if something would, 2 if a file cannot be read
 or the command failed.`
 
-const examples = `  # A folder, as in a pipeline
-  kubectl autoscaler validate -R -f deploy/
+const examples = `  # A whole repository, with the values that the operator's chart is installed with
+  kubectl autoscaler validate -R -f . --config platform/values.yaml --exclude testdata
 
   # Output of Kustomize and Helm, with the platform's own limits and rules
   set -o pipefail
@@ -52,6 +56,7 @@ const examples = `  # A folder, as in a pipeline
 type options struct {
 	files     []string
 	recursive bool
+	exclude   []string
 	config    string
 	complete  bool
 	server    bool
@@ -88,7 +93,8 @@ func (o *options) flags(c *cobra.Command) {
 	f := c.Flags()
 	f.StringSliceVarP(&o.files, "filename", "f", nil, `File or folder to read, or "-". Can be repeated or comma-separated.`)
 	f.BoolVarP(&o.recursive, "recursive", "R", false, "Read folders recursively.")
-	f.StringVar(&o.config, "config", "", "Configuration file of the operator: its limits, defaults, rules, endpoints and replica managers. Without it: the built-in limits and replica managers, any endpoint, no rules.")
+	f.StringArrayVar(&o.exclude, "exclude", nil, "Files or folders to leave out of a folder, as a pattern like those of .gitignore. Can be repeated.")
+	f.StringVar(&o.config, "config", "", "Helm values of the operator's chart, or its configuration file: the limits, defaults, rules, endpoints and replica managers. Without it: the built-in limits and replica managers, any endpoint, no rules.")
 	f.BoolVar(&o.complete, "complete", false, "Assume that only the given objects exist: a missing MetricProfile is a warning, as at admission.")
 	f.BoolVar(&o.server, "server", false, "Also run a server-side dry run. Nothing is stored.")
 	f.BoolVar(&o.strict, "warnings-as-errors", false, "Exit with 1 for a warning, too.")
@@ -138,19 +144,19 @@ func (o *options) run(ctx context.Context, streams cli.Streams) error {
 
 // validate may return both a report and an error from the cluster.
 func (o *options) validate(ctx context.Context, streams cli.Streams) (*Report, error) {
-	var platform *config.Config
-	if o.config != "" {
-		var err error
-		if platform, err = config.Load(o.config); err != nil {
-			return nil, err
-		}
-	}
-	c, err := newChecker(platform, o.clock)
+	in, err := installation.Read(o.config)
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", o.config, err)
+		return nil, err
 	}
-	c.complete, c.defaultNamespace, c.explicitNamespace = o.complete, o.kube.Namespace, o.kube.ExplicitNamespace()
-	source := &manifest.Source{In: streams.In, Recursive: o.recursive, Keep: c.keep}
+	r, err := newRepository(in, o.clock)
+	if err != nil {
+		return nil, err
+	}
+	r.complete, r.defaultNamespace, r.explicitNamespace = o.complete, o.kube.Namespace, o.kube.ExplicitNamespace()
+	source := &manifest.Source{In: streams.In, Recursive: o.recursive, Keep: r.keep, Ours: isOurs, Exclude: o.exclude}
+	if err := source.Validate(); err != nil {
+		return nil, err
+	}
 	set, err := read(ctx, source, o.files)
 	if err != nil {
 		return nil, err
@@ -158,14 +164,18 @@ func (o *options) validate(ctx context.Context, streams cli.Streams) (*Report, e
 	if set.Empty() {
 		return nil, fmt.Errorf("no objects were read from %s; did the command before the pipe fail?", strings.Join(o.files, ", "))
 	}
-	items, err := c.check(ctx, set.Documents)
+	builds, err := kustomize.Render(ctx, source, set)
+	if err != nil {
+		return nil, err
+	}
+	items, err := r.check(ctx, newGroups(set.Documents, builds, r.explicitNamespace != ""))
 	if err != nil {
 		return nil, err
 	}
 	if o.server {
-		err = o.checkOnServer(ctx, c, items)
+		err = o.checkOnServer(ctx, r, items)
 	}
-	return newReport(set, items), err
+	return newReport(set, len(builds), items), err
 }
 
 // read returns when ctx is done, because a pipe may block forever.
@@ -180,19 +190,22 @@ func read(ctx context.Context, source *manifest.Source, files []string) (*manife
 	}
 }
 
-func newReport(set *manifest.Set, items []*item) *Report {
-	r := &Report{Files: set.Files, Ignored: set.Ignored}
+func newReport(set *manifest.Set, rendered int, items []*item) *Report {
+	r := &Report{Files: set.Files, Ignored: set.Ignored, Skipped: len(set.Skipped), Rendered: rendered}
 	order := map[string]int{}
-	for _, d := range set.Documents {
-		if _, known := order[d.File]; !known {
-			order[d.File] = len(order)
+	addFile := func(file string) {
+		if _, known := order[file]; !known {
+			order[file] = len(order)
 		}
 	}
+	for _, d := range set.Documents {
+		addFile(d.File)
+	}
 	for _, t := range set.Errors {
-		if _, known := order[t.File]; !known {
-			order[t.File] = len(order)
-		}
 		r.add([]Finding{{Level: LevelError, Rule: RuleReadable, Position: t.Position, Message: t.Message}})
+	}
+	for _, t := range set.Notes {
+		r.add([]Finding{{Level: LevelNote, Rule: RuleReadable, Position: t.Position, Message: t.Message}})
 	}
 	seen := map[*manifest.Document]bool{}
 	for _, i := range items {
@@ -202,6 +215,10 @@ func newReport(set *manifest.Set, items []*item) *Report {
 		}
 		r.add(i.findings)
 	}
+	for i := range r.Findings {
+		addFile(r.Findings[i].Position.File)
+	}
 	r.sort(order)
+	r.removeRepeats()
 	return r
 }

@@ -50,7 +50,14 @@ var onlyACluster = map[string]string{
 
 // otherWords are refused here in other words than the API server's, and why.
 var otherWords = map[string]string{
-	"invalid/another-version-of-the-api": "the API server says that the URL does not exist",
+	"invalid/another-version-of-the-api":          "the API server says that the URL does not exist",
+	"invalid/a-target-per-replica-without-quotes": "the corpus has the schema's error, and here the mutating webhook says first to quote the fraction",
+	"invalid/a-tolerance-without-quotes":          "likewise",
+}
+
+// moreErrors are the cases for which a CEL rule fails here that the API server does not get to.
+var moreErrors = map[string]string{
+	"invalid/a-spec-without-what-it-needs": "spec.metrics: Invalid value: add at least one metric…",
 }
 
 // ofTheCluster begin warnings that come from what is stored, and why.
@@ -81,14 +88,18 @@ func TestTheCorpusIsAnsweredAsByTheAPIServer(t *testing.T) {
 				assert.Empty(t, messagesOf(findings, LevelError))
 			default:
 				assert.Equal(t, cli.ExitFound, code)
-				assert.Empty(t, differences(wantedCauses(&c), refusal(&c, findings)))
+				wanted := wantedCauses(&c)
+				if more, ok := moreErrors[c.Name]; ok {
+					wanted, met[c.Name] = append(wanted, manifests.Text(more)), true
+				}
+				assert.Empty(t, differences(wanted, refusal(&c, firstFailedStep(findings))))
 			}
 			for _, note := range messagesOf(findings, LevelNote) {
 				assert.Contains(t, note, errUnchecked.Error(), "with all given, nothing else is left open")
 			}
 		})
 	}
-	for _, list := range []map[string]string{onlyACluster, otherWords, ofTheCluster} {
+	for _, list := range []map[string]string{onlyACluster, otherWords, moreErrors, ofTheCluster} {
 		for name := range list {
 			assert.True(t, met[name], "no longer a case: %s", name)
 		}
@@ -113,6 +124,17 @@ func answer(t *testing.T, c *manifests.Case, config string) (int, []jsonFinding)
 		all[i].Line -= begins
 	}
 	return code, all
+}
+
+// firstFailedStep returns the errors after which the API server stops.
+func firstFailedStep(findings []jsonFinding) []jsonFinding {
+	for _, step := range []Rule{RuleFields, RuleSchema} {
+		errs := slices.DeleteFunc(slices.Clone(findings), func(f jsonFinding) bool { return f.Level != LevelError || f.Rule != step })
+		if len(errs) > 0 {
+			return errs
+		}
+	}
+	return findings
 }
 
 // messagesOf returns the texts of a level.

@@ -64,6 +64,8 @@ type Finding struct {
 	Message string
 	// See is a related position.
 	See *manifest.Position
+	// Kustomization is the file that the object was rendered from, or empty.
+	Kustomization string
 }
 
 // Text returns the message, prefixed with the field if it does not name it.
@@ -74,11 +76,21 @@ func (f *Finding) Text() string {
 	return f.Field + ": " + f.Message
 }
 
+// description returns Text, and names the kustomization if the position does not.
+func (f *Finding) description() string {
+	if f.Kustomization == "" || f.Kustomization == f.Position.File {
+		return f.Text()
+	}
+	return f.Text() + " (as rendered by " + cli.Escape(f.Kustomization) + ")"
+}
+
 // Report is the result of a run.
 type Report struct {
 	Findings []Finding
 	// Files that were opened, and Checked and Ignored objects in them.
 	Files, Checked, Ignored int
+	// Skipped counts the files that are not manifests, and Rendered the kustomizations.
+	Skipped, Rendered int
 }
 
 // Limits on the size of a report.
@@ -124,6 +136,20 @@ func (r *Report) sort(order map[string]int) {
 	})
 }
 
+// removeRepeats reports a finding in a base once, even if several overlays render it.
+func (r *Report) removeRepeats() {
+	seen := map[Finding]bool{}
+	r.Findings = slices.DeleteFunc(r.Findings, func(f Finding) bool {
+		if f.Kustomization == "" && f.Level != LevelNote {
+			return false
+		}
+		f.Kustomization, f.See = "", nil
+		repeats := seen[f]
+		seen[f] = true
+		return repeats
+	})
+}
+
 func (r *Report) count(level Level) int {
 	n := 0
 	for i := range r.Findings {
@@ -137,7 +163,7 @@ func (r *Report) count(level Level) int {
 func (r *Report) countUnreadable() int {
 	n := 0
 	for i := range r.Findings {
-		if r.Findings[i].Rule == RuleReadable {
+		if r.Findings[i].Rule == RuleReadable && r.Findings[i].Level == LevelError {
 			n++
 		}
 	}

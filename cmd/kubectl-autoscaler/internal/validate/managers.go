@@ -25,9 +25,8 @@ type manager struct {
 	conflict *binding.ManagerError
 }
 
-func newManagers(registered []binding.ManagerConfig) (*managers, error) {
-	all, err := binding.NewManagers(binding.ManagersOptions{Registered: registered})
-	return &managers{Managers: all, byTarget: map[types.NamespacedName]manager{}}, err
+func newManagers(registered *binding.Managers) *managers {
+	return &managers{Managers: registered, byTarget: map[types.NamespacedName]manager{}}
 }
 
 // add returns an error for the part of a manager that cannot be read.

@@ -18,8 +18,14 @@ var writers = map[string]func(io.Writer, *Report) error{
 func formats() []string { return slices.Sorted(maps.Keys(writers)) }
 
 func (r *Report) summary() string {
-	return fmt.Sprintf("%s checked in %s, %d of other kinds: %s, %s, %s",
-		pluralize(r.Checked, "object"), pluralize(r.Files, "file"), r.Ignored,
+	read := fmt.Sprintf("%s checked in %s, %d of other kinds", pluralize(r.Checked, "object"), pluralize(r.Files, "file"), r.Ignored)
+	if r.Rendered > 0 {
+		read += ", " + pluralize(r.Rendered, "kustomization") + " rendered"
+	}
+	if r.Skipped > 0 {
+		read += ", " + pluralize(r.Skipped, "file") + " skipped"
+	}
+	return fmt.Sprintf("%s: %s, %s, %s", read,
 		pluralize(r.count(LevelError), "error"), pluralize(r.count(LevelWarning), "warning"), pluralize(r.count(LevelNote), "note"))
 }
 
@@ -40,7 +46,7 @@ func writeText(out io.Writer, r *Report) error {
 		if f.Object != "" {
 			fmt.Fprintf(&b, "%s: ", f.Object)
 		}
-		b.WriteString(f.Text())
+		b.WriteString(f.description())
 		if f.See != nil {
 			b.WriteString(color.Faint(" (see " + cli.Escape(f.See.String()) + ")"))
 		}
@@ -67,6 +73,8 @@ type jsonFinding struct {
 	Field   string        `json:"field,omitempty"`
 	Message string        `json:"message"`
 	See     *jsonPosition `json:"see,omitempty"`
+
+	Kustomization string `json:"kustomization,omitempty"`
 }
 
 type jsonPosition struct {
@@ -82,18 +90,20 @@ type jsonSummary struct {
 	Errors   int `json:"errors"`
 	Warnings int `json:"warnings"`
 	Notes    int `json:"notes"`
+	Skipped  int `json:"skipped,omitempty"`
+	Rendered int `json:"rendered,omitempty"`
 }
 
 func writeJSON(out io.Writer, r *Report) error {
 	report := jsonReport{Findings: []jsonFinding{}, Summary: jsonSummary{
-		Files: r.Files, Checked: r.Checked, Ignored: r.Ignored,
+		Files: r.Files, Checked: r.Checked, Ignored: r.Ignored, Skipped: r.Skipped, Rendered: r.Rendered,
 		Errors: r.count(LevelError), Warnings: r.count(LevelWarning), Notes: r.count(LevelNote),
 	}}
 	for i := range r.Findings {
 		f := &r.Findings[i]
 		one := jsonFinding{
 			Level: f.Level, Rule: f.Rule, File: f.Position.File, Line: f.Position.Line, Column: f.Position.Column,
-			Object: f.Object, Field: f.Field, Message: f.Message,
+			Object: f.Object, Field: f.Field, Message: f.Message, Kustomization: f.Kustomization,
 		}
 		if f.See != nil {
 			one.See = &jsonPosition{f.See.File, f.See.Line, f.See.Column}
@@ -118,17 +128,18 @@ var (
 
 func writeGitHub(out io.Writer, r *Report) error {
 	var b strings.Builder
+	roots := checkouts{}
 	commands := map[Level]string{LevelError: "error", LevelWarning: "warning", LevelNote: "notice"}
 	for i := range r.Findings {
 		f := &r.Findings[i]
-		fmt.Fprintf(&b, "::%s file=%s", commands[f.Level], commandProperty.Replace(f.Position.File))
+		fmt.Fprintf(&b, "::%s file=%s", commands[f.Level], commandProperty.Replace(roots.relative(f.Position.File)))
 		if f.Position.Line > 0 {
 			fmt.Fprintf(&b, ",line=%d,col=%d", f.Position.Line, f.Position.Column)
 		}
 		if f.Object != "" {
 			fmt.Fprintf(&b, ",title=%s", commandProperty.Replace(f.Object))
 		}
-		fmt.Fprintf(&b, "::%s\n", commandText.Replace(f.Text()))
+		fmt.Fprintf(&b, "::%s\n", commandText.Replace(f.description()))
 	}
 	fmt.Fprintln(&b, r.summary())
 	_, err := io.WriteString(out, b.String())

@@ -4,7 +4,6 @@ import (
 	"io"
 	"maps"
 	"net/url"
-	"path/filepath"
 	"slices"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/manifest"
@@ -63,15 +62,16 @@ func writeSARIF(out io.Writer, r *Report) error {
 	for _, rule := range slices.Sorted(maps.Keys(ruleDescriptions)) {
 		run.Tool.Driver.Rules = append(run.Tool.Driver.Rules, sarifRule{string(rule), sarifText{ruleDescriptions[rule]}})
 	}
+	roots := checkouts{}
 	for i := range r.Findings {
 		f := &r.Findings[i]
-		text := f.Text()
+		text := f.description()
 		if f.Object != "" {
 			text = f.Object + ": " + text
 		}
-		result := sarifResult{RuleID: string(f.Rule), Level: string(f.Level), Message: sarifText{text}, Locations: []sarifLocation{toSARIFLocation(f.Position)}}
+		result := sarifResult{RuleID: string(f.Rule), Level: string(f.Level), Message: sarifText{text}, Locations: []sarifLocation{roots.sarifLocation(f.Position)}}
 		if f.See != nil {
-			result.RelatedLocations = []sarifLocation{toSARIFLocation(*f.See)}
+			result.RelatedLocations = []sarifLocation{roots.sarifLocation(*f.See)}
 		}
 		run.Results = append(run.Results, result)
 	}
@@ -80,8 +80,8 @@ func writeSARIF(out io.Writer, r *Report) error {
 	})
 }
 
-func toSARIFLocation(p manifest.Position) sarifLocation {
-	l := sarifLocation{sarifPhysical{ArtifactLocation: sarifArtifact{(&url.URL{Path: filepath.ToSlash(p.File)}).String()}}}
+func (c checkouts) sarifLocation(p manifest.Position) sarifLocation {
+	l := sarifLocation{sarifPhysical{ArtifactLocation: sarifArtifact{(&url.URL{Path: c.relative(p.File)}).String()}}}
 	if p.Line > 0 {
 		l.PhysicalLocation.Region = &sarifRegion{p.Line, p.Column}
 	}

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
+	"strings"
 	"sync"
 
 	"k8s.io/apiextensions-apiserver/pkg/apis/apiextensions"
@@ -121,7 +123,8 @@ func (k *kind) prepareForCreate(u *unstructured.Unstructured) {
 	u.SetGeneration(1)
 }
 
-// validate checks the schema and its CEL rules.
+// validate checks the schema and its CEL rules. It removes the fields that have the wrong type, so that the remaining
+// ones can be checked further.
 func (k *kind) validate(ctx context.Context, u *unstructured.Unstructured) field.ErrorList {
 	var meta metav1.ObjectMeta
 	if written, ok := u.Object["metadata"].(map[string]any); ok {
@@ -133,17 +136,36 @@ func (k *kind) validate(ctx context.Context, u *unstructured.Unstructured) field
 	errs = append(errs, apiservervalidation.ValidateCustomResource(nil, u.Object, k.values)...)
 	errs = append(errs, objectmeta.Validate(ctx, nil, u.Object, k.structural, false)...)
 	errs = append(errs, listtype.ValidateListSetsAndMaps(nil, k.structural, u.Object)...)
-	if k.rules == nil {
-		return errs
+	if slices.ContainsFunc(errs, isOversized) {
+		return append(errs, field.InternalError(nil, errUnchecked))
 	}
 	for _, err := range errs {
-		switch err.Type {
-		case field.ErrorTypeNotSupported, field.ErrorTypeRequired, field.ErrorTypeTooLong, field.ErrorTypeTooMany, field.ErrorTypeTypeInvalid:
-			return append(errs, field.InternalError(nil, errUnchecked))
+		if err.Type == field.ErrorTypeTypeInvalid {
+			removeField(u.Object, err.Field)
 		}
 	}
-	more, _ := k.rules.Validate(ctx, nil, k.structural, u.Object, nil, celconfig.RuntimeCELCostBudget)
-	return append(errs, more...)
+	return append(errs, k.validateRules(ctx, u, errs)...)
+}
+
+// isOversized reports an error after which the cost of the CEL rules has no bound.
+func isOversized(err *field.Error) bool {
+	return err.Type == field.ErrorTypeTooLong || err.Type == field.ErrorTypeTooMany
+}
+
+// validateRules evaluates the CEL rules. Unlike the API server it also does so if a field is missing or has the wrong
+// type, and then leaves out the errors that merely follow from that.
+func (k *kind) validateRules(ctx context.Context, u *unstructured.Unstructured, known field.ErrorList) field.ErrorList {
+	errs, _ := k.rules.Validate(ctx, nil, k.structural, u.Object, nil, celconfig.RuntimeCELCostBudget)
+	blocking := slices.DeleteFunc(slices.Clone(known), func(err *field.Error) bool {
+		return err.Type != field.ErrorTypeNotSupported && err.Type != field.ErrorTypeRequired && err.Type != field.ErrorTypeTypeInvalid
+	})
+	if len(blocking) == 0 {
+		return errs
+	}
+	return slices.DeleteFunc(errs, func(err *field.Error) bool {
+		isNear := func(cause *field.Error) bool { return isWithin(cause.Field, err.Field) }
+		return strings.Contains(err.Detail, "evaluating rule") || strings.Contains(err.Detail, "for rule:") || slices.ContainsFunc(blocking, isNear)
+	})
 }
 
 // errUnchecked matches the API server's message.

@@ -41,7 +41,7 @@ type server struct {
 }
 
 // checkOnServer dry-runs each of the operator's objects. It returns an error if some could not be checked.
-func (o *options) checkOnServer(ctx context.Context, c *checker, items []*item) error {
+func (o *options) checkOnServer(ctx context.Context, r *repository, items []*item) error {
 	config, err := o.kube.RESTConfig()
 	if err != nil {
 		return err
@@ -58,12 +58,12 @@ func (o *options) checkOnServer(ctx context.Context, c *checker, items []*item) 
 	var failed []error
 	var connErr error
 	for _, i := range items {
-		if i.kind == nil { // another group, or an unknown kind that is already reported
+		if i.kind == nil || i.hasPlaceholder { // another group, or what is already reported
 			continue
 		}
 		err := connErr
 		if err == nil {
-			err = s.dryRun(ctx, c, i)
+			err = s.dryRun(ctx, r, i)
 		}
 		if err == nil {
 			continue
@@ -81,7 +81,7 @@ func (o *options) checkOnServer(ctx context.Context, c *checker, items []*item) 
 }
 
 // dryRun records a refusal as findings. It returns an error only if the object could not be checked.
-func (s *server) dryRun(ctx context.Context, c *checker, i *item) error {
+func (s *server) dryRun(ctx context.Context, r *repository, i *item) error {
 	u := i.Object.DeepCopy()
 	if len(content.IsPathSegmentName(u.GetName())) > 0 {
 		return nil // the name is invalid in a URL, and already reported
@@ -104,7 +104,7 @@ func (s *server) dryRun(ctx context.Context, c *checker, i *item) error {
 	i.addErrors(RuleServer, err)
 	i.addWarnings(RuleServer, s.warnings.messages)
 	i.deduplicate(local)
-	c.downgradeMissingProfiles(i)
+	r.downgradeMissingProfiles(i)
 	return nil
 }
 
@@ -194,12 +194,12 @@ func (i *item) deduplicate(local int) {
 }
 
 // downgradeMissingProfiles turns the warning about a missing profile into a note if the files have the profile.
-func (c *checker) downgradeMissingProfiles(i *item) {
+func (r *repository) downgradeMissingProfiles(i *item) {
 	for n := range i.findings {
 		f := &i.findings[n]
 		_, name, _ := strings.Cut(f.Message, `"`)
 		name, rest, _ := strings.Cut(name, `"`)
-		if f.Rule != RuleServer || c.store.profiles[name] == nil || !strings.HasPrefix(rest, " does not exist yet;") {
+		if _, isGiven := r.allProfiles[name]; f.Rule != RuleServer || !isGiven || !strings.HasPrefix(rest, " does not exist yet;") {
 			continue
 		}
 		f.Level, f.Message = LevelNote, fmt.Sprintf("the cluster has no MetricProfile %q yet; it is among the given files, and must be applied first", name)

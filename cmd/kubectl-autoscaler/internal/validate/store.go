@@ -104,6 +104,15 @@ func (w *store) List(_ context.Context, list client.ObjectList, opts ...client.L
 	return nil
 }
 
+// setProfiles removes the profiles that are nil.
+func (w *store) setProfiles(profiles map[string]*v1alpha1.MetricProfile) {
+	for name, p := range profiles {
+		if w.profiles[name] = p; p == nil {
+			delete(w.profiles, name)
+		}
+	}
+}
+
 func (w *store) assignUID(obj metav1.Object) {
 	w.stored++
 	obj.SetUID(types.UID(strconv.Itoa(w.stored)))
