@@ -47,7 +47,7 @@ func (s *Service) nextAction(pod *corev1.Pod, now time.Time) cluster.PodAction {
 	case faultOf(pod) == Evicted:
 		evict(status, now)
 	case faultOf(pod) == CrashLoop:
-		crashOrRestart(mainStatus(pod, status), now)
+		crashOrRestart(pod, status, now)
 		setReady(status, false, now)
 		waiting = true
 	default:
@@ -106,9 +106,10 @@ func evict(status *corev1.PodStatus, now time.Time) {
 	}
 }
 
-func crashOrRestart(c *corev1.ContainerStatus, now time.Time) {
-	if running := c.State.Running; running != nil {
-		if now.Sub(running.StartedAt.Time) >= crashAfter {
+func crashOrRestart(pod *corev1.Pod, status *corev1.PodStatus, now time.Time) {
+	c := mainStatus(pod, status)
+	if c.State.Running != nil {
+		if hasCrashed(pod, now) {
 			c.State = corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "CrashLoopBackOff"}}
 			c.LastTerminationState, c.Started = exitedAt(now), new(false)
 		}

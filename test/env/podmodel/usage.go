@@ -32,7 +32,7 @@ func (a Application) usage(pods []*corev1.Pod, load float64, now time.Time) []us
 		containers := slices.Concat(pod.Spec.Containers, sidecars(pod))
 		for i, c := range containers {
 			status := statusOf(&pod.Status, c.Name)
-			if status.State.Running == nil {
+			if status.State.Running == nil || i == 0 && hasCrashed(pod, now) {
 				continue
 			}
 			u := usage{id: containerID{pod.UID, c.Name, status.RestartCount}, pod: pod, started: status.State.Running.StartedAt.Time}
@@ -50,6 +50,12 @@ func (a Application) usage(pods []*corev1.Pod, load float64, now time.Time) []us
 		}
 	}
 	return all
+}
+
+// hasCrashed goes by the clock, because the status can lag on a busy machine.
+func hasCrashed(pod *corev1.Pod, now time.Time) bool {
+	running := mainStatus(pod, &pod.Status).State.Running
+	return faultOf(pod) == CrashLoop && running != nil && now.Sub(running.StartedAt.Time) >= crashAfter
 }
 
 func (a Application) memoryAt(age time.Duration) float64 {
