@@ -1,0 +1,170 @@
+//go:build integration
+
+package twin
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strconv"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	appsv1 "k8s.io/api/apps/v1"
+	autoscalingv2 "k8s.io/api/autoscaling/v2"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"example.com/platform/autoscale-operator/test/builders"
+	"example.com/platform/autoscale-operator/test/env/podmodel"
+)
+
+// workload is the object that an autoscaler scales. Only this file knows that it is a Deployment.
+type workload struct {
+	client client.WithWatch
+	key    client.ObjectKey
+
+	mu       sync.Mutex
+	latest   *appsv1.Deployment
+	changes  []change
+	watchErr error
+}
+
+// createWorkload also records each replica count until the test ends.
+func createWorkload(t *testing.T, c client.WithWatch, key client.ObjectKey, replicas int32, shape podShape) *workload {
+	t.Helper()
+	d := builders.Deployment(key.Namespace, key.Name, replicas)
+	d.Spec.Template.Spec = shape.spec()
+	require.NoError(t, c.Create(t.Context(), d))
+	w := &workload{client: c, key: key}
+	w.record(d)
+	watch, err := c.Watch(t.Context(), &appsv1.DeploymentList{}, client.InNamespace(key.Namespace), client.MatchingFields{metav1.ObjectNameField: key.Name})
+	require.NoError(t, err)
+	go func() {
+		for event := range watch.ResultChan() {
+			if d, ok := event.Object.(*appsv1.Deployment); ok {
+				w.record(d)
+			}
+		}
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		w.watchErr = errors.New("the watch of the workload ended, so changes may be missing")
+	}()
+	return w
+}
+
+func (w *workload) record(d *appsv1.Deployment) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.latest == nil || *w.latest.Spec.Replicas != *d.Spec.Replicas {
+		w.changes = append(w.changes, change{at: time.Now(), replicas: *d.Spec.Replicas})
+	}
+	w.latest = d
+}
+
+func (w *workload) recorded() ([]change, error) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return slices.Clone(w.changes), w.watchErr
+}
+
+func (w *workload) current() *appsv1.Deployment {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.latest
+}
+
+func (w *workload) reference() autoscalingv2.CrossVersionObjectReference {
+	return autoscalingv2.CrossVersionObjectReference{APIVersion: "apps/v1", Kind: "Deployment", Name: w.key.Name}
+}
+
+func (w *workload) readyPods() int32 { return w.current().Status.ReadyReplicas }
+
+// edit is a change that goes out with a new image.
+type edit func(*appsv1.DeploymentSpec)
+
+// update starts a rollout and returns a function that reports whether it is complete.
+func (w *workload) update(t *testing.T, edits ...edit) (complete func() bool) {
+	t.Helper()
+	before := w.current()
+	d := before.DeepCopy()
+	d.Spec.Template.Spec.Containers[0].Image = "app:" + strconv.FormatInt(d.Generation, 10)
+	for _, edit := range edits {
+		edit(&d.Spec)
+	}
+	require.NoError(t, w.client.Patch(t.Context(), d, client.MergeFrom(before)))
+	return func() bool {
+		now := w.current()
+		return now.Status.ObservedGeneration >= d.Generation &&
+			now.Status.UpdatedReplicas == now.Status.Replicas && now.Status.AvailableReplicas == now.Status.Replicas
+	}
+}
+
+func requestCPU(cores string) edit {
+	return func(s *appsv1.DeploymentSpec) {
+		s.Template.Spec.Containers[0].Resources.Requests[corev1.ResourceCPU] = resource.MustParse(cores)
+	}
+}
+
+func withFault(fault podmodel.Fault) edit {
+	return func(s *appsv1.DeploymentSpec) {
+		metav1.SetMetaDataAnnotation(&s.Template.ObjectMeta, podmodel.FaultAnnotation, string(fault))
+	}
+}
+
+func oneAtATime(s *appsv1.DeploymentSpec) {
+	s.Strategy.RollingUpdate = &appsv1.RollingUpdateDeployment{MaxSurge: new(intstr.FromInt32(1)), MaxUnavailable: new(intstr.FromInt32(0))}
+}
+
+// keepOldPods starts a full set of new pods, which do not become available before the test ends.
+func keepOldPods(s *appsv1.DeploymentSpec) {
+	s.Strategy.RollingUpdate = &appsv1.RollingUpdateDeployment{MaxSurge: new(intstr.FromString("100%")), MaxUnavailable: new(intstr.FromInt32(0))}
+	s.MinReadySeconds, s.ProgressDeadlineSeconds = 1800, new(int32(3600))
+}
+
+const mainContainer = "app"
+
+// podShape describes a pod spec. Each container with a CPU request also requests 1000Mi of memory.
+type podShape struct {
+	// cpu is the request of the main container. It defaults to 1, unless podLevelCPU is set.
+	cpu, cpuLimit string
+	podLevelCPU   string
+	// Each of these adds a container with that request.
+	nativeSidecarCPU, secondContainerCPU string
+	// graceSeconds defaults to 5.
+	graceSeconds int64
+}
+
+func (p podShape) spec() corev1.PodSpec {
+	spec := corev1.PodSpec{
+		Containers:                    []corev1.Container{container(mainContainer, cmp.Or(p.cpu, "1"))},
+		TerminationGracePeriodSeconds: new(cmp.Or(p.graceSeconds, 5)),
+	}
+	if p.podLevelCPU != "" {
+		spec.Resources = &corev1.ResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceCPU: resource.MustParse(p.podLevelCPU)}}
+		spec.Containers[0].Resources.Requests = nil
+	}
+	if p.cpuLimit != "" {
+		spec.Containers[0].Resources.Limits = corev1.ResourceList{corev1.ResourceCPU: resource.MustParse(p.cpuLimit)}
+	}
+	if p.secondContainerCPU != "" {
+		spec.Containers = append(spec.Containers, container("proxy", p.secondContainerCPU))
+	}
+	if p.nativeSidecarCPU != "" {
+		sidecar := container("sidecar", p.nativeSidecarCPU)
+		sidecar.RestartPolicy = new(corev1.ContainerRestartPolicyAlways)
+		spec.InitContainers = append(spec.InitContainers, sidecar)
+	}
+	return spec
+}
+
+func container(name, cpu string) corev1.Container {
+	return corev1.Container{Name: name, Image: name + ":0", Resources: corev1.ResourceRequirements{Requests: corev1.ResourceList{
+		corev1.ResourceCPU: resource.MustParse(cpu), corev1.ResourceMemory: resource.MustParse("1000Mi"),
+	}}}
+}
