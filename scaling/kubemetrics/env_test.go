@@ -119,11 +119,6 @@ func (e *env) sent() []string {
 	return e.requests
 }
 
-func inBubble(t *testing.T, name string, test func(*testing.T)) {
-	t.Helper()
-	t.Run(name, func(t *testing.T) { synctest.Test(t, test) })
-}
-
 func pass(d time.Duration) {
 	<-time.After(d)
 	synctest.Wait()

@@ -49,22 +49,22 @@ func (a *api) malformed(err error) *failure {
 
 // statusFailure explains a response by its HTTP status.
 func (a *api) statusFailure(code int) *failure {
-	switch {
-	case code == http.StatusNotFound:
+	switch code {
+	case http.StatusNotFound:
 		return a.notFound()
-	case code == http.StatusForbidden:
+	case http.StatusForbidden:
 		return a.failuref(ReasonMetricsAPIForbidden,
 			"the operator is not allowed to read this API; grant its ServiceAccount %s in this API group, as the chart's ClusterRole does", a.permission)
-	case code == http.StatusUnauthorized:
+	case http.StatusUnauthorized:
 		return a.failuref(ReasonMetricsAPIForbidden,
 			"the request was not authenticated (HTTP 401); check that %s trusts the API server's front proxy certificate", a.server)
-	case code == http.StatusTooManyRequests:
+	case http.StatusTooManyRequests:
 		return a.failuref(reasonRateLimited, "the server asks for fewer requests (HTTP 429); check the load of the API server and of %s", a.server)
-	case code == http.StatusRequestTimeout, code == http.StatusGatewayTimeout:
+	case http.StatusRequestTimeout, http.StatusGatewayTimeout:
 		return a.failuref(reasonTimeout, "the server gave up on the request; check that %s is running and not overloaded", a.server)
-	case code == http.StatusBadRequest, code == http.StatusUnprocessableEntity:
+	case http.StatusBadRequest, http.StatusUnprocessableEntity:
 		return a.failuref(reasonQueryRejected, "the server rejected the request; check the metric's name and selector (the operator's log has the server's text)")
-	case code == http.StatusServiceUnavailable:
+	case http.StatusServiceUnavailable:
 		return a.failuref(ReasonMetricsAPIUnavailable, "the API is registered but unavailable; check that %s is running, and see kubectl get apiservices", a.server)
 	}
 	return a.failuref(ReasonMetricsAPIUnavailable, "the request failed (HTTP %d); see the operator's log and that of %s", code, a.server)

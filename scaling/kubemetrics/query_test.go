@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"testing/synctest"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -51,15 +52,17 @@ func TestRequests(t *testing.T) {
 			return err
 		}},
 	} {
-		inBubble(t, name, func(t *testing.T) {
-			e := startEnv(t, knownKinds(), respondText(http.StatusBadRequest, ""))
-			e.first(t, c.metric)
-			config := rest.CopyConfig(e.config)
-			custom, err := customclient.NewForVersionForConfig(config, knownKinds(), customv1beta2.SchemeGroupVersion)
-			require.NoError(t, err)
-			require.Error(t, c.send(clients{custom, externalclient.NewForConfigOrDie(config)}))
-			require.Len(t, e.sent(), 2)
-			assert.Equal(t, e.sent()[1], e.sent()[0])
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				e := startEnv(t, knownKinds(), respondText(http.StatusBadRequest, ""))
+				e.first(t, c.metric)
+				config := rest.CopyConfig(e.config)
+				custom, err := customclient.NewForVersionForConfig(config, knownKinds(), customv1beta2.SchemeGroupVersion)
+				require.NoError(t, err)
+				require.Error(t, c.send(clients{custom, externalclient.NewForConfigOrDie(config)}))
+				require.Len(t, e.sent(), 2)
+				assert.Equal(t, e.sent()[1], e.sent()[0])
+			})
 		})
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
@@ -38,55 +39,67 @@ func TestResourceMetrics(t *testing.T) {
 		"CPU is in cores, of the pods whose containers are all measured": {resourceMetric("cpu"), map[string]float64{"whole": 0.75, "no-proxy": 0.3}},
 		"memory is in bytes":                              {resourceMetric("memory"), map[string]float64{"whole": 2 << 20, "no-proxy": 3 << 20, "half": 2 << 20, "negative": 1 << 20}},
 		"a container is measured whatever the others are": {containerMetric("cpu", "app"), map[string]float64{"whole": 0.25, "no-proxy": 0.3, "half": 1}},
-		"a pod without the container has no entry":        {containerMetric("cpu", "proxy"), map[string]float64{"whole": 0.5}},
+		"a pod without the container has no entry":        {containerMetric("memory", "proxy"), map[string]float64{"whole": 1 << 20, "half": 1 << 20}},
 	} {
-		inBubble(t, name, func(t *testing.T) {
-			measured := time.Now().Add(-10 * time.Second)
-			s := startEnv(t, nil, namespace()).first(t, c.metric)
-			assert.Equal(t, c.want, podValues(t, s))
-			assert.WithinDuration(t, measured, s.Usage.Pods["whole"].At, 0)
-			assert.Equal(t, 15*time.Second, s.Usage.Pods["whole"].Window)
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				measured := time.Now().Add(-10 * time.Second)
+				s := startEnv(t, nil, namespace()).first(t, c.metric)
+				assert.Equal(t, c.want, podValues(t, s))
+				assert.WithinDuration(t, measured, s.Usage.Pods["whole"].At, 0)
+				assert.Equal(t, 15*time.Second, s.Usage.Pods["whole"].Window)
+			})
 		})
 	}
-	inBubble(t, "an unknown container is named", func(t *testing.T) {
-		s := startEnv(t, nil, namespace()).first(t, containerMetric("cpu", "ap"))
-		assert.Equal(t, reasonNoData, s.Reason)
-		assert.Contains(t, s.Message, `"ap"; check containerResource.container`)
-	})
-	inBubble(t, "a namespace is listed once at its shortest interval", func(t *testing.T) {
-		e := startEnv(t, nil, namespace())
-		metrics := []*v1alpha1.MetricSpec{resourceMetric("cpu"), resourceMetric("memory"), containerMetric("cpu", "app")}
-		for i := range 30 {
-			e.subscribe(t, Subscriber(fmt.Sprint(i)), "shop", time.Duration(1+i%2)*interval, metrics[i%3])
-		}
-		pass(10*interval - time.Second)
-		assert.Len(t, e.sent(), 10)
-		assert.Equal(t, "/apis/metrics.k8s.io/v1beta1/namespaces/shop/pods?", e.sent()[0])
-		assert.Same(t, e.sample(t, "0").Usage, e.sample(t, "3").Usage)
-	})
-	inBubble(t, "the configuration's rate limit delays no namespace", func(t *testing.T) {
-		list := namespace()
-		e := startEnv(t, nil, func(w http.ResponseWriter, r *http.Request) {
-			<-time.After(50 * time.Millisecond)
-			list(w, r)
+	t.Run("an unknown container is named", func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
+			s := startEnv(t, nil, namespace()).first(t, containerMetric("cpu", "ap"))
+			assert.Equal(t, reasonNoData, s.Reason)
+			assert.Contains(t, s.Message, `"ap"; check containerResource.container`)
 		})
-		for i := range 100 {
-			e.subscribe(t, Subscriber(fmt.Sprint(i)), fmt.Sprint("team-", i), interval, resourceMetric("cpu"))
-		}
-		pass(time.Second)
-		for i := range 100 {
-			assert.Equal(t, scaling.Valid, e.sample(t, Subscriber(fmt.Sprint(i))).Validity)
-		}
 	})
-	inBubble(t, "a server with only v1 is read", func(t *testing.T) {
-		s := startEnv(t, nil, serving("metrics.k8s.io", "v1", namespace())).first(t, resourceMetric("cpu"))
-		assert.Len(t, podValues(t, s), 2)
+	t.Run("a namespace is listed once at its shortest interval", func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
+			e := startEnv(t, nil, namespace())
+			metrics := []*v1alpha1.MetricSpec{resourceMetric("cpu"), resourceMetric("memory"), containerMetric("cpu", "app")}
+			for i := range 30 {
+				e.subscribe(t, Subscriber(fmt.Sprint(i)), "shop", time.Duration(1+i%2)*interval, metrics[i%3])
+			}
+			pass(10*interval - time.Second)
+			assert.Len(t, e.sent(), 10)
+			assert.Equal(t, "/apis/metrics.k8s.io/v1beta1/namespaces/shop/pods?", e.sent()[0])
+			assert.Same(t, e.sample(t, "0").Usage, e.sample(t, "3").Usage)
+		})
 	})
-	inBubble(t, "FC-13: a huge exponent leaves only its pod unmeasured", func(t *testing.T) {
-		const item = `{"metadata":{"name":%q},"window":"15s","containers":[{"name":"app","usage":{"cpu":%q}}]}`
-		body := `{"items":[` + fmt.Sprintf(item, "huge", "1e1000000000") + "," + fmt.Sprintf(item, "fine", "2") + `]}`
-		s := startEnv(t, nil, respondText(http.StatusOK, body)).first(t, resourceMetric("cpu"))
-		assert.Equal(t, map[string]float64{"fine": 2}, podValues(t, s))
+	t.Run("the configuration's rate limit delays no namespace", func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
+			list := namespace()
+			e := startEnv(t, nil, func(w http.ResponseWriter, r *http.Request) {
+				<-time.After(50 * time.Millisecond)
+				list(w, r)
+			})
+			for i := range 100 {
+				e.subscribe(t, Subscriber(fmt.Sprint(i)), fmt.Sprint("team-", i), interval, resourceMetric("cpu"))
+			}
+			pass(time.Second)
+			for i := range 100 {
+				assert.Equal(t, scaling.Valid, e.sample(t, Subscriber(fmt.Sprint(i))).Validity)
+			}
+		})
+	})
+	t.Run("a server with only v1 is read", func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
+			s := startEnv(t, nil, serving("metrics.k8s.io", "v1", namespace())).first(t, resourceMetric("cpu"))
+			assert.Len(t, podValues(t, s), 2)
+		})
+	})
+	t.Run("FC-13: a huge exponent leaves only its pod unmeasured", func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
+			const item = `{"metadata":{"name":%q},"window":"15s","containers":[{"name":"app","usage":{"cpu":%q}}]}`
+			body := `{"items":[` + fmt.Sprintf(item, "huge", "1e1000000000") + "," + fmt.Sprintf(item, "fine", "2") + `]}`
+			s := startEnv(t, nil, respondText(http.StatusOK, body)).first(t, resourceMetric("cpu"))
+			assert.Equal(t, map[string]float64{"fine": 2}, podValues(t, s))
+		})
 	})
 }
 
@@ -101,16 +114,18 @@ func TestPodsMetrics(t *testing.T) {
 			{DescribedObject: web1, Value: half, WindowSeconds: new(int64(30))}, {DescribedObject: web2, Value: half}, {DescribedObject: web2, Value: two},
 		}}),
 	} {
-		inBubble(t, "are read from an adapter with "+version, func(t *testing.T) {
-			e := startEnv(t, nil, serving("custom.metrics.k8s.io", version, list))
-			s := e.first(t, podsMetric("rps"))
-			assert.Equal(t, map[string]float64{"web-1": 0.5, "web-2": 2000}, podValues(t, s))
-			assert.Equal(t, 30*time.Second, s.Usage.Pods["web-1"].Window)
-			assert.Equal(t, time.Minute, s.Usage.Pods["web-2"].Window)
-			assert.Equal(t, s.At, s.Usage.Pods["web-1"].At, "a value without a timestamp is new")
-			before := len(e.sent())
-			pass(interval)
-			assert.Len(t, e.sent(), before+1, "the version is remembered")
+		t.Run("are read from an adapter with "+version, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				e := startEnv(t, nil, serving("custom.metrics.k8s.io", version, list))
+				s := e.first(t, podsMetric("rps"))
+				assert.Equal(t, map[string]float64{"web-1": 0.5, "web-2": 2000}, podValues(t, s))
+				assert.Equal(t, 30*time.Second, s.Usage.Pods["web-1"].Window)
+				assert.Equal(t, time.Minute, s.Usage.Pods["web-2"].Window)
+				assert.Equal(t, s.At, s.Usage.Pods["web-1"].At, "a value without a timestamp is new")
+				before := len(e.sent())
+				pass(interval)
+				assert.Len(t, e.sent(), before+1, "the version is remembered")
+			})
 		})
 	}
 }
@@ -136,16 +151,18 @@ func TestObjectAndExternalMetrics(t *testing.T) {
 		"an object without a value is not 0": {object, nil, 0, scaling.Sample{Reason: reasonNoData}},
 		"an object's values are not summed":  {object, []string{"1", "2"}, 0, scaling.Sample{Reason: reasonMultipleSeries}},
 	} {
-		inBubble(t, name, func(t *testing.T) {
-			var list externalv1beta1.ExternalMetricValueList
-			at := time.Now().Add(-c.age)
-			for _, value := range c.values {
-				list.Items = append(list.Items, externalv1beta1.ExternalMetricValue{Value: resource.MustParse(value), Timestamp: metav1.NewTime(at)})
-				at = time.Now()
-			}
-			s := startEnv(t, knownKinds(), respond(list)).first(t, c.metric)
-			s.At, s.Message = time.Time{}, ""
-			assert.Equal(t, c.want, s)
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				var list externalv1beta1.ExternalMetricValueList
+				at := time.Now().Add(-c.age)
+				for _, value := range c.values {
+					list.Items = append(list.Items, externalv1beta1.ExternalMetricValue{Value: resource.MustParse(value), Timestamp: metav1.NewTime(at)})
+					at = time.Now()
+				}
+				s := startEnv(t, knownKinds(), respond(list)).first(t, c.metric)
+				s.At, s.Message = time.Time{}, ""
+				assert.Equal(t, c.want, s)
+			})
 		})
 	}
 }
@@ -181,46 +198,54 @@ func TestFailures(t *testing.T) {
 		"a failing adapter":         {queue, respondText(500, ""), ReasonMetricsAPIUnavailable, "HTTP 500"},
 		"a rejected selector":       {queue, respondText(400, ""), reasonQueryRejected, "check the metric's name and selector"},
 		"too many requests":         {cpu, respondText(429, ""), reasonRateLimited, "HTTP 429"},
-		"a redirect":                {cpu, http.RedirectHandler("/elsewhere", 307).ServeHTTP, ReasonMetricsAPIUnavailable, "HTTP 307"},
+		"a redirect":                {cpu, http.RedirectHandler("/elsewhere", http.StatusTemporaryRedirect).ServeHTTP, ReasonMetricsAPIUnavailable, "HTTP 307"},
 		"a namespace without pods":  {cpu, podList(), reasonNoData, "kubectl top pods"},
 		"a page of HTML":            {cpu, respondText(200, "<html>"), reasonBadResponse, "APIService"},
 		"an item without a value":   {queue, respondText(200, `{"items":[{"value":null}]}`), scaling.ReasonInvalidValue, "not a finite quantity"},
 		"a response that is huge":   {cpu, respondText(200, strings.Repeat(" ", maxResponseBytes+1)), reasonResponseTooLarge, "32 MiB"},
 		"a kind that nobody serves": {objectMetric("", "Ingress", "web"), hang, ReasonUnknownObjectKind, `no kind "Ingress"; check the apiVersion`},
 	} {
-		inBubble(t, name+" is explained", func(t *testing.T) {
-			e := startEnv(t, knownKinds(), c.handler)
-			s := e.first(t, c.metric)
-			assert.Equal(t, scaling.Invalid, s.Validity)
-			assert.Equal(t, c.reason, s.Reason)
-			assert.Contains(t, s.Message, c.message)
-			pass(interval)
-			assert.Equal(t, s.Message, e.sample(t, "a").Message)
+		t.Run(name+" is explained", func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				e := startEnv(t, knownKinds(), c.handler)
+				s := e.first(t, c.metric)
+				assert.Equal(t, scaling.Invalid, s.Validity)
+				assert.Equal(t, c.reason, s.Reason)
+				assert.Contains(t, s.Message, c.message)
+				pass(interval)
+				assert.Equal(t, s.Message, e.sample(t, "a").Message)
+			})
 		})
 	}
-	inBubble(t, "a mapper that hangs times out", func(t *testing.T) {
-		mapper := hangingMapper{knownKinds(), make(chan struct{})}
-		defer close(mapper.released)
-		assert.Equal(t, reasonTimeout, startEnv(t, mapper, hang).first(t, objectMetric("v1", "Service", "web")).Reason)
-	})
-	inBubble(t, "the server's text is logged once, and is in no message", func(t *testing.T) {
-		e := startEnv(t, nil, respondText(500, `{"kind":"Status","message":"series of rival"}`))
-		assert.NotContains(t, e.first(t, cpu).Message, "rival")
-		pass(interval)
-		e.mu.Lock()
-		defer e.mu.Unlock()
-		assert.Equal(t, []string{"metrics.k8s.io: the metrics of pods in namespace shop: series of rival"}, e.logged)
-		require.Len(t, e.observed, 2)
-		assert.Equal(t, "metrics.k8s.io MetricsAPIUnavailable", e.observed[0])
-	})
-	inBubble(t, "Retry-After is honored", func(t *testing.T) {
-		e := startEnv(t, nil, func(w http.ResponseWriter, _ *http.Request) {
-			w.Header().Set("Retry-After", "100")
-			w.WriteHeader(http.StatusTooManyRequests)
+	t.Run("a mapper that hangs times out", func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
+			mapper := hangingMapper{knownKinds(), make(chan struct{})}
+			defer close(mapper.released)
+			assert.Equal(t, reasonTimeout, startEnv(t, mapper, hang).first(t, objectMetric("v1", "Service", "web")).Reason)
 		})
-		e.first(t, cpu)
-		pass(time.Minute)
-		assert.Len(t, e.sent(), 1)
-		assert.Equal(t, reasonRateLimited, e.sample(t, "a").Reason)
+	})
+	t.Run("the server's text is logged once, and is in no message", func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
+			e := startEnv(t, nil, respondText(500, `{"kind":"Status","message":"series of rival"}`))
+			assert.NotContains(t, e.first(t, cpu).Message, "rival")
+			pass(interval)
+			e.mu.Lock()
+			defer e.mu.Unlock()
+			assert.Equal(t, []string{"metrics.k8s.io: the metrics of pods in namespace shop: series of rival"}, e.logged)
+			require.Len(t, e.observed, 2)
+			assert.Equal(t, "metrics.k8s.io MetricsAPIUnavailable", e.observed[0])
+		})
+	})
+	t.Run("Retry-After is honored", func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
+			e := startEnv(t, nil, func(w http.ResponseWriter, _ *http.Request) {
+				w.Header().Set("Retry-After", "100")
+				w.WriteHeader(http.StatusTooManyRequests)
+			})
+			e.first(t, cpu)
+			pass(time.Minute)
+			assert.Len(t, e.sent(), 1)
+			assert.Equal(t, reasonRateLimited, e.sample(t, "a").Reason)
+		})
 	})
 }

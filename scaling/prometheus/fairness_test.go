@@ -14,20 +14,14 @@ import (
 // TestQueriesThatTimeOutDelayNoOthers has AutoScalers with answers of 50 ms beside 100 whose
 // queries time out, at one endpoint with the default slots.
 func TestQueriesThatTimeOutDelayNoOthers(t *testing.T) {
-	// Slow queries may take the slots that are idle, and keep them for one timeout.
-	const onTime, oneTimeoutLate = interval + time.Second, interval + DefaultTimeout + time.Second
-	// Queries count as slow after two timeouts each.
-	const others, twoRounds = 900, 5 * time.Minute
-	for name, c := range map[string]struct {
-		slow           func(q *MetricQuery, i int)
-		after, longest time.Duration // between two queries of one AutoScaler
-	}{
-		"of another profile": {func(q *MetricQuery, _ int) { q.Profile = "slow" }, 2 * interval, onTime},
-		"of two other profiles, each in a namespace of its own": {func(q *MetricQuery, i int) {
+	const others = 900
+	for name, slow := range map[string]func(q *MetricQuery, i int){
+		"of another profile": func(q *MetricQuery, _ int) { q.Profile = "slow" },
+		"of two other profiles, each in a namespace of its own": func(q *MetricQuery, i int) {
 			q.Profile, q.Tenant = fmt.Sprint("slow", i%2), fmt.Sprint("slow", i)
-		}, twoRounds, oneTimeoutLate},
-		"of the same profile, in another namespace": {func(q *MetricQuery, _ int) { q.Tenant = "slow" }, 2 * twoRounds, oneTimeoutLate},
-		"of the same profile, in many namespaces":   {func(q *MetricQuery, i int) { q.Tenant = fmt.Sprint("slow", i) }, 2 * twoRounds, oneTimeoutLate},
+		},
+		"of the same profile, in another namespace": func(q *MetricQuery, _ int) { q.Tenant = "slow" },
+		"of the same profile, in many namespaces":   func(q *MetricQuery, i int) { q.Tenant = fmt.Sprint("slow", i) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
@@ -41,15 +35,15 @@ func TestQueriesThatTimeOutDelayNoOthers(t *testing.T) {
 					return 50 * time.Millisecond
 				}
 				for i := range 100 {
-					e.Subscribe(Subscriber(fmt.Sprint("slow/", i)), interval, load(fmt.Sprint("s", i), func(q *MetricQuery) { c.slow(q, i) }))
+					e.Subscribe(Subscriber(fmt.Sprint("slow/", i)), interval, load(fmt.Sprint("s", i), func(q *MetricQuery) { slow(q, i) }))
 				}
 				for i := range others {
 					e.Subscribe(Subscriber(fmt.Sprint("quick/", i)), interval, load(fmt.Sprint("q", i)))
 				}
 				e.start(t)
-				pass(c.after)
+				pass(3 * time.Minute) // until each query has been tried
 				e.main.set(func(f *fakeAPI) { clear(f.asked) })
-				pass(10 * time.Minute)
+				pass(5 * time.Minute)
 
 				assert.Len(t, e.main.asked, others+100, "slow queries are still sent")
 				var gaps []time.Duration
@@ -63,7 +57,7 @@ func TestQueriesThatTimeOutDelayNoOthers(t *testing.T) {
 				}
 				slices.Sort(gaps)
 				t.Logf("time between two queries: median %s, p99 %s, longest %s", gaps[len(gaps)/2], gaps[len(gaps)*99/100], gaps[len(gaps)-1])
-				assert.LessOrEqual(t, gaps[len(gaps)-1], c.longest)
+				assert.LessOrEqual(t, gaps[len(gaps)-1], interval+time.Second)
 			})
 		})
 	}

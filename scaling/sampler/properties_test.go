@@ -16,26 +16,28 @@ import (
 func TestSamplerSendsExactlyWhatIsSubscribedTo(t *testing.T) {
 	healthy := func(request) behavior { return behavior{} }
 	for seed := range uint64(100) {
-		inBubble(t, fmt.Sprint("seed ", seed), func(t *testing.T) {
-			e := startEnv(t, rand.New(rand.NewPCG(seed, 2)).Float64, healthy)
-			w := &walk{env: e, random: rand.New(rand.NewPCG(seed, 1)), model: map[Subscriber]subscribed{}}
-			for range 40 {
-				w.step()
-				synctest.Wait()
-				w.check(t)
-			}
-			w.locked(func() { w.respond = healthy })
-			pass(interval + 2*timeout)
-			for id := range w.model {
-				samples, _, ready := w.Samples(id, time.Now())
-				require.True(t, ready)
-				for _, s := range samples {
-					assert.Empty(t, s.Reason, "everything has recovered")
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				e := startEnv(t, rand.New(rand.NewPCG(seed, 2)).Float64, healthy)
+				w := &walk{env: e, random: rand.New(rand.NewPCG(seed, 1)), model: map[Subscriber]subscribed{}}
+				for range 40 {
+					w.step()
+					synctest.Wait()
+					w.check(t)
 				}
-				w.Unsubscribe(id)
-				delete(w.model, id)
-			}
-			w.check(t)
+				w.locked(func() { w.respond = healthy })
+				pass(interval + 2*timeout)
+				for id := range w.model {
+					samples, _, ready := w.Samples(id, time.Now())
+					require.True(t, ready)
+					for _, s := range samples {
+						assert.Empty(t, s.Reason, "everything has recovered")
+					}
+					w.Unsubscribe(id)
+					delete(w.model, id)
+				}
+				w.check(t)
+			})
 		})
 	}
 }
