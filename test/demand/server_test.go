@@ -56,7 +56,9 @@ const deadRemote = "http://127.0.0.1:1/read"
 // runs. It scrapes and evaluates once a second.
 type prometheusServer struct {
 	dir, address string
-	running      *process.Process
+	// flags are passed in addition to those that every server has.
+	flags   []string
+	running *process.Process
 
 	mu     sync.Mutex
 	jobs   []job
@@ -69,7 +71,9 @@ func newPrometheus(dir string) (*prometheusServer, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &prometheusServer{dir: dir, address: "127.0.0.1:" + strconv.Itoa(port)}, nil
+	// The timeout is shorter than that of the clients.
+	limits := []string{"--query.timeout=3s", "--query.max-samples=200000"}
+	return &prometheusServer{dir: dir, address: "127.0.0.1:" + strconv.Itoa(port), flags: limits}, nil
 }
 
 func (p *prometheusServer) url() string { return "http://" + p.address }
@@ -82,17 +86,14 @@ func (p *prometheusServer) start(ctx context.Context) error {
 	}
 	running, err := process.Start(ctx, process.Spec{
 		Name: "prometheus", Path: prometheusPath, Dir: p.dir,
-		Args: []string{
+		Args: append([]string{
 			"--config.file=" + p.config(),
 			"--storage.tsdb.path=" + p.data(),
 			"--web.listen-address=" + p.address,
 			"--web.enable-lifecycle",
 			// Pick up new jobs faster than the default of 5 seconds.
 			"--scrape.discovery-reload-interval=100ms",
-			// Shorter than the clients' timeout.
-			"--query.timeout=3s",
-			"--query.max-samples=200000",
-		},
+		}, p.flags...),
 		Ready: func(ctx context.Context) error { return p.call(ctx, http.MethodGet, "/-/ready") },
 	})
 	if err != nil {

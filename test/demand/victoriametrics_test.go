@@ -17,7 +17,6 @@ import (
 
 func TestVictoriaMetrics(t *testing.T) {
 	t.Parallel()
-	const day = 24 * time.Hour
 	server := victoriametrics.Start(t)
 	daily := func(at time.Time) float64 { return 200 + 100*math.Sin(2*math.Pi*float64(at.Unix())/day.Seconds()) }
 	server.Import(t, map[string]string{"__name__": "load", "pod": "web-1"}, 9*day, time.Minute, daily)

@@ -33,19 +33,22 @@ const (
 	fleetReplicas = 4
 )
 
-// The fleet's MetricProfiles. 80% of the namespaces use one query each (own), and 10% share one query
-// with a series per target (shared). The last 10% start like the first group and later move to the
-// hanging endpoint (moved).
+// The fleet's MetricProfiles. 70% of the namespaces use one query each (own), 10% have pods and use the
+// chart's profile cpu, and 10% share one query with a series per target (shared). The last 10% start
+// like the first group and later move to the hanging endpoint (moved).
 const (
 	fleetOwn    = "own"
+	fleetCPU    = "cpu"
 	fleetShared = "shared"
 	fleetMoved  = "moved"
 )
 
 func fleetProfile(namespace int) string {
 	switch {
-	case namespace < fleetNamespaces*8/10:
+	case namespace < fleetNamespaces*7/10:
 		return fleetOwn
+	case namespace < fleetNamespaces*8/10:
+		return fleetCPU
 	case namespace < fleetNamespaces*9/10:
 		return fleetShared
 	}
@@ -78,6 +81,7 @@ func startFleet(t *testing.T, size int) *fleet {
 	}
 	f.healthy.Value(100 * fleetReplicas)
 	f.healthy.On("by (namespace, deployment)").Func(f.perTarget)
+	f.healthy.On("container_cpu_usage_seconds_total").Func(f.perPod)
 	f.hanging.Hang()
 	f.pid = cp.StartOperator(t, env.OperatorOptions{
 		Config: "endpoints: [{name: main, url: '" + f.healthy.URL() + "'}, {name: hangs, url: '" + f.hanging.URL() + "'}]",
@@ -94,9 +98,13 @@ func startFleet(t *testing.T, size int) *fleet {
 	}
 	shared := builders.MakeMetricProfile(fleetShared).Query("sum by (namespace, deployment) (rate(requests_total[1m]))").Obj()
 	shared.Spec.Series = v1alpha1.SeriesPerTarget
-	for _, profile := range []*v1alpha1.MetricProfile{perNamespace(fleetOwn), perNamespace(fleetMoved), shared} {
+	for _, profile := range []*v1alpha1.MetricProfile{perNamespace(fleetOwn), perNamespace(fleetMoved), shared, chartProfile(t, fleetCPU)} {
 		require.NoError(t, f.client.Create(t.Context(), profile))
 	}
+	for n := range fleetNamespaces {
+		require.NoError(t, f.client.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: fleetNamespace(n)}}))
+	}
+	f.createPods()
 	return f
 }
 
@@ -126,14 +134,11 @@ func (f *fleet) perTarget(w http.ResponseWriter, _ *http.Request) {
 // evaluating.
 func (f *fleet) create() {
 	f.Helper()
-	for n := range fleetNamespaces {
-		require.NoError(f, f.client.Create(f.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: fleetNamespace(n)}}))
-	}
 	var done atomic.Int32
 	start := time.Now()
 	err := createAll(f.size, func(i int) error {
 		namespace, name := fleetNamespace(i%fleetNamespaces), fleetName(i)
-		if err := f.client.Create(f.Context(), builders.Deployment(namespace, name, fleetReplicas)); err != nil {
+		if err := f.client.Create(f.Context(), fleetDeployment(i)); err != nil {
 			return err
 		}
 		a := builders.MakeAutoScaler(namespace, name).Target(name).Poll(int32(fleetPoll/time.Second)).Window(300).
@@ -162,7 +167,7 @@ func (f *fleet) setEndpoint(endpoint string) {
 func (f *fleet) distinctQueries(moved bool) int {
 	distinct := 1 // the shared one
 	for n := range fleetNamespaces {
-		if p := fleetProfile(n); p == fleetOwn || p == fleetMoved && !moved {
+		if p := fleetProfile(n); p == fleetOwn || p == fleetCPU || p == fleetMoved && !moved {
 			distinct++
 		}
 	}

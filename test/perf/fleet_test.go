@@ -85,7 +85,7 @@ func (f *fleet) assertQuiet(p fleetPhase, decisions float64, distinct int) {
 // count changed.
 func (f *fleet) assertHangIsIsolated() {
 	f.Helper()
-	for _, n := range []int{0, fleetNamespaces - 1} {
+	for _, n := range []int{0, fleetNamespaces * 7 / 10, fleetNamespaces - 1} {
 		var list v1alpha1.AutoScalerList
 		require.NoError(f, f.client.List(f.Context(), &list, client.InNamespace(fleetNamespace(n))))
 		for i := range list.Items {
