@@ -1,6 +1,6 @@
 # FC-14: a fraction must be quoted.
 # given: deployment, profile
-# expect: spec.metrics[0].targetPerReplica: Invalid value: "number": spec.metrics[0].targetPerReplica in body must be of type integer,string: "number"
+# expect: spec.metrics[0].targetPerReplica: Invalid value: 1.5: a fraction must be quoted: write "1.5"
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

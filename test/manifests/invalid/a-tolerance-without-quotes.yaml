@@ -1,6 +1,6 @@
 # FC-14
 # given: deployment, profile
-# expect: spec.behavior.toleranceUp: Invalid value: "number": spec.behavior.toleranceUp in body must be of type string: "number"
+# expect: spec.behavior.toleranceUp: Invalid value: 0.1: a fraction must be quoted: write "0.1"
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:
