@@ -13,9 +13,6 @@ import (
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
 )
 
-// version is set by the linker: -X main.version=v1.2.3.
-var version = "development"
-
 func main() { os.Exit(execute()) }
 
 func execute() int {

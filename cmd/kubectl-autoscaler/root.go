@@ -7,6 +7,8 @@ import (
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/explain"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/handover"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/kube"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/pause"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/replay"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/validate"
 )
@@ -21,7 +23,7 @@ func root(streams cli.Streams) *cobra.Command {
 		Use:           "kubectl-autoscaler",
 		Short:         "Validate, replay, explain and audit autoscaling",
 		Long:          long,
-		Version:       version,
+		Version:       pluginVersion(),
 		SilenceUsage:  true,
 		SilenceErrors: true,
 		// kubectl calls the plugin as "kubectl autoscaler".
@@ -31,6 +33,7 @@ func root(streams cli.Streams) *cobra.Command {
 	c.SetOut(streams.Out)
 	c.SetErr(streams.Err)
 	c.AddCommand(commands(streams)...)
+	kube.SeparateConnectionFlags(c)
 	return c
 }
 
@@ -39,6 +42,9 @@ func commands(streams cli.Streams) []*cobra.Command {
 		audit.Command(streams),
 		explain.Command(streams),
 		handover.Command(streams),
+		pause.Command(streams),
+		pause.ResumeCommand(streams),
+		versionCommand(streams),
 		replay.Command(streams, &replay.Platform{Defaults: validate.Defaults, Validate: validate.Schema}),
 		validate.Command(streams),
 	}

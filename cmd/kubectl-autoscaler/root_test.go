@@ -32,6 +32,7 @@ func TestACommandThatDoesNotExistIsAnError(t *testing.T) {
 		out, errs string
 	}{
 		"nothing":           {nil, cli.ExitOK, "Usage:", ""},
+		"version":           {[]string{"version"}, cli.ExitOK, "kubectl autoscaler version development\n", ""},
 		"misspelled":        {[]string{"vaildate"}, cli.ExitError, "", "error: unknown command \"vaildate\" for \"kubectl autoscaler\"\n\nDid you mean this?\n\tvalidate\n"},
 		"unlike any":        {[]string{"bogus"}, cli.ExitError, "", `unknown command "bogus" for "kubectl autoscaler"`},
 		"completion":        {[]string{"completion"}, cli.ExitOK, "Usage:", ""},
@@ -49,4 +50,13 @@ func TestACommandThatDoesNotExistIsAnError(t *testing.T) {
 			assert.Equal(t, tc.errs == "", errs.Len() == 0, errs.String())
 		})
 	}
+}
+
+func TestHelp(t *testing.T) {
+	t.Run("lists a command's own flags before the connection flags", func(t *testing.T) {
+		var out bytes.Buffer
+		streams := cli.Streams{Out: &out, Err: &out}
+		assert.Equal(t, cli.ExitOK, cli.Execute(t.Context(), root(streams), streams, []string{"pause", "--help"}))
+		assert.Regexp(t, `(?s)\nFlags:\n +--for .*--namespace .*--timeout .*\nConnection flags:\n +--as .*--kubeconfig `, out.String())
+	})
 }

@@ -16,6 +16,7 @@ import (
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/kube"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/namearg"
 )
 
 const long = `Show the owner of the replica count, each stage of the last decision, the conditions, and
@@ -50,7 +51,7 @@ func Command(streams cli.Streams) *cobra.Command {
 		Long:              long,
 		Example:           example,
 		Args:              cobra.MaximumNArgs(1),
-		ValidArgsFunction: o.complete,
+		ValidArgsFunction: namearg.Complete(&o.kube),
 		RunE:              func(c *cobra.Command, args []string) error { return o.run(c.Context(), args) },
 	}
 	flags := c.Flags()
@@ -64,17 +65,11 @@ func (o *options) run(ctx context.Context, args []string) error {
 	if o.output != "" && o.output != "json" {
 		return fmt.Errorf("--output %q: it must be json, or left out", o.output)
 	}
-	if len(args) == 0 {
-		return o.nameMissing(ctx)
-	}
-	name, err := parseName(args[0])
+	key, err := namearg.Key(ctx, &o.kube, "explain", args)
 	if err != nil {
 		return err
 	}
-	namespace, err := o.kube.Namespace()
-	if err != nil {
-		return err
-	}
+	namespace, name := key.Namespace, key.Name
 	c, err := o.kube.Client()
 	if err != nil {
 		return err

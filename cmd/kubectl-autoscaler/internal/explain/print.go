@@ -91,7 +91,8 @@ func (v *View) printDecision(out io.Writer, now time.Time) {
 	}
 	fmt.Fprintf(out, "\nThe last decision, in the status for %s: %s\n\n", duration.HumanDuration(now.Sub(d.Time.Time)), cli.Escape(v.decisionSummary()))
 	w := tabwriter.NewWriter(out, 0, 8, 3, ' ', 0)
-	fmt.Fprintf(w, "  METRIC\tSAMPLE\tASKS FOR\tTOLERANCE\tBOUNDS %d-%d\tWINDOW\tSTEP\tLIMITED BY\n", d.MinReplicas, d.MaxReplicas)
+	fmt.Fprintln(w, "  \t\tREPLICAS\tAFTER\tWITHIN\tAFTER\tAFTER\t")
+	fmt.Fprintf(w, "  METRIC\tSAMPLE\tNEEDED\tTOLERANCE\t%d TO %d\tWINDOW\tSTEPS\tLIMITED BY\n", d.MinReplicas, d.MaxReplicas)
 	for i := range d.Metrics {
 		m := &d.Metrics[i]
 		if m.Validity == scaling.Invalid.String() {

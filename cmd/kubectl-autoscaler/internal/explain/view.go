@@ -3,7 +3,6 @@ package explain
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"regexp"
 	"time"
@@ -16,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/namearg"
 )
 
 // View is the output of explain. Its JSON is stable.
@@ -89,17 +88,9 @@ type gatherer struct{ reader client.Reader }
 
 // view reads an AutoScaler and related objects. Errors for the latter are recorded in the view.
 func (g *gatherer) view(ctx context.Context, namespace, name string, now time.Time) (*View, error) {
-	a := &v1alpha1.AutoScaler{}
-	switch err := g.reader.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, a); {
-	case meta.IsNoMatchError(err):
-		return nil, errors.New("the cluster has no AutoScalers: the operator's CRDs are not installed there (see docs/install.md)")
-	case apierrors.IsNotFound(err):
-		return nil, fmt.Errorf("there is no AutoScaler %s in namespace %s (kubectl get autoscalers -A lists them)", name, namespace)
-	case err != nil:
-		return nil, fmt.Errorf("read AutoScaler %s/%s: %w", namespace, name, err)
-	}
-	if a.DecodeError != "" {
-		return nil, fmt.Errorf("AutoScaler %s/%s does not fit its type: %s", namespace, name, cli.Escape(a.DecodeError))
+	a, err := namearg.Get(ctx, g.reader, client.ObjectKey{Namespace: namespace, Name: name})
+	if err != nil {
+		return nil, err
 	}
 	v := &View{
 		Namespace: namespace, AutoScaler: name, Target: a.Spec.TargetRef.Name,

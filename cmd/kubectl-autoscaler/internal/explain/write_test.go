@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
@@ -59,16 +58,4 @@ func TestAClaimThatWaitsIsNoOwner(t *testing.T) {
 	var out bytes.Buffer
 	(&View{Binding: &Binding{Owner: "pay", Mine: true, Phase: v1alpha1.PhaseContended, Epoch: 1, WaitsFor: "HorizontalPodAutoscaler/pay"}}).print(&out, noon, cli.Color{})
 	assert.Contains(t, out.String(), "Owner       claimed by this AutoScaler, which waits for HorizontalPodAutoscaler/pay to go (epoch 1)\n")
-}
-
-func TestTheNameOfAnAutoScaler(t *testing.T) {
-	for _, given := range []string{"web", "autoscaler/web", "asc/web", "AutoScalers/web", "autoscaler.autoscale.example.com/web", "autoscalers.v1alpha1.autoscale.example.com/web"} {
-		name, err := parseName(given)
-		require.NoError(t, err, given)
-		assert.Equal(t, "web", name, given)
-	}
-	for _, given := range []string{"deployment/web", "autoscaler/", "autoscaler/a/b", "autoscaler.example.com/web"} {
-		_, err := parseName(given)
-		assert.ErrorContains(t, err, "such as autoscaler/web", given)
-	}
 }

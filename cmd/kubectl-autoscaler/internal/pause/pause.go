@@ -1,0 +1,125 @@
+package pause
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	appsv1 "k8s.io/api/apps/v1"
+	autoscalingv1 "k8s.io/api/autoscaling/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
+)
+
+const pauseLong = `Stop an AutoScaler from changing the replica count, and let others change it.
+
+The AutoScaler keeps its claim and goes on computing recommendations. The pause lasts until
+you resume it, or for the time given with --for. Pausing again replaces the end and the reason.`
+
+const pauseExample = `  # Run 12 replicas for the next two hours
+  kubectl autoscaler pause web --for 2h --replicas 12 --reason "INC-4711"
+
+  # Keep the current count until further notice
+  kubectl autoscaler pause web`
+
+type pauseOptions struct {
+	common
+	length   time.Duration
+	reason   string
+	replicas int32
+}
+
+// Command returns the pause command.
+func Command(streams cli.Streams) *cobra.Command {
+	o := &pauseOptions{}
+	c := &cobra.Command{
+		Use:     "pause NAME",
+		Short:   "Pause an AutoScaler, and optionally set the replica count by hand",
+		Long:    pauseLong,
+		Example: pauseExample,
+		RunE:    func(c *cobra.Command, args []string) error { return o.run(c, args, streams) },
+	}
+	o.addTo(c)
+	c.Flags().DurationVar(&o.length, "for", 0, "End the pause after this time, for example 90m or 48h. By default it has no end.")
+	c.Flags().StringVar(&o.reason, "reason", "", "Why it is paused. This is shown in the AutoScaler's conditions.")
+	c.Flags().Int32Var(&o.replicas, "replicas", 0, "Scale the Deployment to this count once it is paused.")
+	return c
+}
+
+func (o *pauseOptions) run(c *cobra.Command, args []string, streams cli.Streams) error {
+	fields, err := o.fields(c.Flags().Changed("for"), time.Now())
+	if err != nil {
+		return err
+	}
+	s, err := o.open(c, args)
+	if err != nil {
+		return err
+	}
+	a, scales := s.autoScaler, c.Flags().Changed("replicas")
+	if bound := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionBound); scales && bound != nil && bound.Status == metav1.ConditionFalse {
+		return fmt.Errorf("--replicas: AutoScaler %s does not own the replica count, so pausing it would not keep yours (%s)", a.Name, bound.Message)
+	}
+	if err := s.apply(c.Context(), fields); err != nil {
+		return err
+	}
+	end := "until you run: kubectl autoscaler resume " + a.Name + " -n " + a.Namespace
+	if fields.PausedUntil != nil {
+		end = "until " + fields.PausedUntil.UTC().Format(time.RFC3339)
+	}
+	fmt.Fprintf(streams.Out, "AutoScaler %s/%s is paused %s\n", a.Namespace, a.Name, end)
+	if !scales {
+		return nil
+	}
+	if err := s.scale(c.Context(), o.replicas); err != nil {
+		return err
+	}
+	fmt.Fprintf(streams.Out, "Deployment %s/%s is scaled to %d\n", a.Namespace, a.Spec.TargetRef.Name, o.replicas)
+	return nil
+}
+
+func (o *pauseOptions) fields(hasEnd bool, now time.Time) (pauseFields, error) {
+	fields := pauseFields{Paused: new(true)}
+	switch {
+	case o.replicas < 0:
+		return fields, fmt.Errorf("--replicas %d: must be 0 or more", o.replicas)
+	case hasEnd && o.length < time.Second:
+		return fields, fmt.Errorf("--for %s: must be at least 1s; leave it out for a pause without an end", o.length)
+	case hasEnd:
+		fields.PausedUntil = new(metav1.NewTime(now.Add(o.length)))
+	}
+	if o.reason != "" {
+		fields.PauseReason = &o.reason
+	}
+	return fields, nil
+}
+
+// scale sets the count. It repeats a write that an admission policy denies, because the API server
+// learns a second or two late that the guard is open.
+func (s *session) scale(ctx context.Context, replicas int32) error {
+	d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: s.autoScaler.Namespace, Name: s.autoScaler.Spec.TargetRef.Name}}
+	patch := client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"spec":{"replicas":%d}}`, replicas))
+	var denied error
+	err := s.poll(ctx, func(ctx context.Context) (bool, error) {
+		err := s.client.SubResource("scale").Patch(ctx, d, patch, client.WithSubResourceBody(&autoscalingv1.Scale{}))
+		if err != nil && strings.Contains(err.Error(), "ValidatingAdmissionPolicy") {
+			denied = err
+			return false, nil
+		}
+		return true, err
+	})
+	if errors.Is(err, context.DeadlineExceeded) && denied != nil {
+		err = denied
+	}
+	if err != nil {
+		return fmt.Errorf("the AutoScaler is paused, but Deployment %s was not scaled: %w", d.Name, err)
+	}
+	return nil
+}
