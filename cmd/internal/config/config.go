@@ -95,15 +95,6 @@ func withoutTypes(err error) error {
 	return errors.New(strings.Join(strings.Fields(strings.ReplaceAll(text, "\n", ";")), " "))
 }
 
-// LoadDefaults returns the part of a configuration file that an AutoScaler is evaluated with.
-func LoadDefaults(path string) (v1alpha1.Defaults, v1alpha1.Limits, error) {
-	c, err := Load(path)
-	if err != nil {
-		return v1alpha1.Defaults{}, v1alpha1.Limits{}, err
-	}
-	return c.Defaults.Defaults, c.Limits, nil
-}
-
 func (c *Config) validate() error {
 	if c.Limits.MaxReplicas < 1 || c.Limits.MaxReplicas > v1alpha1.MaxReplicasCeiling {
 		return fmt.Errorf("limits.maxReplicas: must be from 1 to %d", v1alpha1.MaxReplicasCeiling)
