@@ -27,6 +27,11 @@ import (
 // HPAKind is the kind of HorizontalPodAutoscalers.
 const HPAKind = "HorizontalPodAutoscaler"
 
+// notServedRetention is how long a kind counts as not installed after discovery did not find it. The
+// REST mapper is locked during each such request, so one for every claim would put all claims, and every
+// other lookup of a kind, in a single line.
+const notServedRetention = time.Second
+
 // Managers finds other replica managers: HorizontalPodAutoscalers and the registered kinds,
 // which need not be installed. Start fills the cache of the registered kinds.
 type Managers struct {
@@ -38,6 +43,8 @@ type Managers struct {
 	reported *lru.Cache
 	// departed has the last *ManagerError of each Deployment whose manager is gone.
 	departed *utilcache.LRUExpireCache
+	// notServed has the kinds that discovery has just not found.
+	notServed *utilcache.LRUExpireCache
 
 	mu        sync.RWMutex // guards what follows, and the state of the kinds
 	listeners []func(namespace, target string)
@@ -61,7 +68,10 @@ type ManagersOptions struct {
 // NewManagers compiles the registered kinds. The error has every mistake in them.
 func NewManagers(o ManagersOptions) (*Managers, error) {
 	o.Interval = cmp.Or(o.Interval, 10*time.Second)
-	m := &Managers{options: o, reported: lru.New(1000), departed: utilcache.NewLRUExpireCache(maxDepartures)}
+	m := &Managers{
+		options: o, reported: lru.New(1000),
+		departed: utilcache.NewLRUExpireCache(maxDepartures), notServed: utilcache.NewLRUExpireCache(len(o.Registered) + 1),
+	}
 	programs, err := compileManagers(o.Registered)
 	if err != nil {
 		return nil, err
@@ -121,7 +131,8 @@ func (m *Managers) Find(ctx context.Context, namespace, target string) error {
 	})
 }
 
-// FindLive does the same as Find without a cache.
+// FindLive does the same as Find without a cache. It may miss a kind that was installed within the last
+// second.
 func (m *Managers) FindLive(ctx context.Context, namespace, target string) error {
 	return m.first(func(k *managerKind) (*ManagerError, error) { return m.findLive(ctx, k, namespace, target) })
 }
@@ -140,6 +151,9 @@ func (m *Managers) first(find func(*managerKind) (*ManagerError, error)) error {
 }
 
 func (m *Managers) findLive(ctx context.Context, k *managerKind, namespace, target string) (*ManagerError, error) {
+	if _, known := m.notServed.Get(k); known {
+		return nil, nil
+	}
 	var found *ManagerError
 	err := m.eachLive(ctx, k, namespace, func(conflict *ManagerError) bool {
 		if conflict.Target == target {
@@ -181,6 +195,9 @@ func (m *Managers) eachLive(ctx context.Context, k *managerKind, namespace strin
 		}
 		return ctx.Err() // it may have cut the targets short
 	})
+	if meta.IsNoMatchError(err) {
+		m.notServed.Add(k, nil, notServedRetention)
+	}
 	if errors.Is(err, errStop) || apierrors.IsNotFound(err) || meta.IsNoMatchError(err) {
 		return nil
 	}

@@ -4,11 +4,14 @@ import (
 	"context"
 	"errors"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -186,4 +189,20 @@ func TestACanceledLookupIsAnError(t *testing.T) {
 	}
 	require.ErrorIs(t, m.FindLive(ctx, "shop", "web"), context.Canceled)
 	assert.Zero(t, m.reported.Len(), "the object is not logged as invalid")
+}
+
+func TestFindLive(t *testing.T) {
+	t.Run("asks for a kind that is not installed once per second", func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
+			failing := map[string]error{"ScaledObjectList": &meta.NoKindMatchError{}}
+			m := newManagers(t, failing, manager("ScaledObject", "a", "web"))
+			require.NoError(t, m.FindLive(t.Context(), "shop", "web"))
+			clear(failing)
+			require.NoError(t, m.FindLive(t.Context(), "shop", "web"))
+
+			time.Sleep(notServedRetention + time.Millisecond)
+
+			assert.ErrorAs(t, m.FindLive(t.Context(), "shop", "web"), new(*ManagerError))
+		})
+	})
 }
