@@ -136,10 +136,11 @@ func (t *Telemetry) observeDecision(e *evaluation) {
 		t.limited.WithLabelValues(e.decision.Rule).Inc()
 	}
 	t.observe(e, func(o *observation) {
-		if !o.started.IsZero() {
+		// A new AutoScaler may have waited for others to be claimed, which delays no running service.
+		if isNew := o.decided.IsZero() && e.autoScaler.Status.LastDecision == nil; !isNew && !o.started.IsZero() {
 			t.decisionLag.Observe(now.Sub(o.started).Seconds())
-			o.started = time.Time{}
 		}
+		o.started = time.Time{}
 		t.observeTakeover(e, o, now)
 		t.observeReady(e, o, now)
 		o.decided, o.desired, o.forecast, o.recommended = now, e.decision.Desired, e.forecast, nil

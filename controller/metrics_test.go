@@ -180,6 +180,17 @@ func TestTheDecisionLagIsOfTheArrivalThatWokeAndOncePerArrival(t *testing.T) {
 	assert.Equal(t, 1, count, "woken between two arrivals")
 }
 
+func TestDecisionLag(t *testing.T) {
+	t.Run("leaves out the first decision of a new AutoScaler", func(t *testing.T) {
+		f := tellingAt(t)
+		f.observeArrival(web)
+		f.after(time.Minute)
+		f.evaluate(5, func(e *evaluation) { e.autoScaler.Status.LastDecision = nil })
+		count, _ := f.observed("autoscale_decision_lag_seconds")
+		assert.Zero(t, count)
+	})
+}
+
 func TestAnArrivalDuringAnEvaluationIsTheNextOnes(t *testing.T) {
 	f := tellingAt(t)
 	e := f.evaluation(5)

@@ -1,6 +1,7 @@
 package controller
 
 import (
+	"context"
 	"slices"
 	"sort"
 	"sync"
@@ -17,32 +18,53 @@ type fairQueue struct {
 	priorityqueue.PriorityQueue[reconcile.Request]
 	due   *workqueue.Typed[reconcile.Request]
 	order *roundRobin
+	// newcomers are due too, but only a few of them are in due or being evaluated at a time.
+	newcomers *waitingRoom
 }
 
-func newFairQueue(name string, limiter workqueue.TypedRateLimiter[reconcile.Request]) workQueue {
-	order := &roundRobin{waiting: map[string][]reconcile.Request{}, priorities: map[reconcile.Request]int{}}
-	due := workqueue.NewTypedWithConfig(workqueue.TypedQueueConfig[reconcile.Request]{Name: name, Queue: order})
-	added := priorityqueue.New("", func(o *priorityqueue.Opts[reconcile.Request]) { o.RateLimiter = limiter })
+// newLimitedQueue returns a queue that hands out at most slots requests at a time that are not running.
+func newLimitedQueue(name string, limiter workqueue.TypedRateLimiter[reconcile.Request], slots int, isRunning func(reconcile.Request) bool) *fairQueue {
+	order := newRoundRobin()
+	q := &fairQueue{
+		PriorityQueue: priorityqueue.New("", func(o *priorityqueue.Opts[reconcile.Request]) { o.RateLimiter = limiter }),
+		due:           workqueue.NewTypedWithConfig(workqueue.TypedQueueConfig[reconcile.Request]{Name: name, Queue: order}),
+		order:         order, newcomers: newWaitingRoom(name+"-new", slots),
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	go q.newcomers.run(ctx, q.addDue)
 	go func() {
-		defer due.ShutDown()
+		defer cancel()
+		defer q.newcomers.queue.ShutDown()
+		defer q.due.ShutDown()
 		for {
-			request, priority, shutdown := added.GetWithPriority()
-			if shutdown {
+			request, priority, shutdown := q.PriorityQueue.GetWithPriority()
+			switch {
+			case shutdown:
 				return
+			case isRunning(request):
+				q.addDue(request, priority)
+			default:
+				q.newcomers.add(request, priority)
 			}
-			order.raise(request, priority)
-			due.Add(request)
-			added.Done(request)
+			q.PriorityQueue.Done(request)
 		}
 	}()
-	return &fairQueue{PriorityQueue: added, due: due, order: order}
+	return q
+}
+
+func (q *fairQueue) addDue(request reconcile.Request, priority int) {
+	q.order.raise(request, priority)
+	q.due.Add(request)
 }
 
 // Len returns the number of requests that are due.
-func (q *fairQueue) Len() int { return q.due.Len() }
+func (q *fairQueue) Len() int { return q.due.Len() + q.newcomers.queue.Len() }
 
 // Done allows a request to be handed out again.
-func (q *fairQueue) Done(request reconcile.Request) { q.due.Done(request) }
+func (q *fairQueue) Done(request reconcile.Request) {
+	q.due.Done(request)
+	q.newcomers.done(request)
+}
 
 // Get returns the next request.
 func (q *fairQueue) Get() (reconcile.Request, bool) {
@@ -53,11 +75,7 @@ func (q *fairQueue) Get() (reconcile.Request, bool) {
 // GetWithPriority also returns the priority, with which the controller retries after an error.
 func (q *fairQueue) GetWithPriority() (request reconcile.Request, priority int, shutdown bool) {
 	request, _ = q.due.Get()
-	q.order.mu.Lock()
-	defer q.order.mu.Unlock()
-	priority = q.order.priorities[request]
-	delete(q.order.priorities, request)
-	return request, priority, q.ShuttingDown()
+	return request, q.order.takePriority(request), q.ShuttingDown()
 }
 
 // roundRobin is a workqueue.Queue.
@@ -67,6 +85,19 @@ type roundRobin struct {
 	waiting    map[string][]reconcile.Request // by namespace, the highest priority first
 	priorities map[reconcile.Request]int
 	length     int // guarded by the work queue
+}
+
+func newRoundRobin() *roundRobin {
+	return &roundRobin{waiting: map[string][]reconcile.Request{}, priorities: map[reconcile.Request]int{}}
+}
+
+// takePriority returns and forgets the priority of a request that was handed out.
+func (r *roundRobin) takePriority(request reconcile.Request) int {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	priority := r.priorities[request]
+	delete(r.priorities, request)
+	return priority
 }
 
 // raise sets a request's priority, unless it has a higher one.

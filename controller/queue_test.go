@@ -2,6 +2,7 @@ package controller
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -19,7 +20,8 @@ func requestFor(namespace, name string) reconcile.Request {
 
 func newTestQueue(t *testing.T) *fairQueue {
 	t.Helper()
-	q := newFairQueue("test", workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](time.Millisecond, time.Second)).(*fairQueue)
+	limiter := workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](time.Millisecond, time.Second)
+	q := newLimitedQueue("test", limiter, 2, func(r reconcile.Request) bool { return !strings.HasPrefix(r.Name, "new-") })
 	t.Cleanup(q.ShutDown)
 	return q
 }
@@ -84,4 +86,32 @@ func TestAQueueForgetsWhatItHasHandedOut(t *testing.T) {
 	}
 	assert.Empty(t, q.order.priorities)
 	assert.Empty(t, q.order.waiting)
+}
+
+func TestNewcomers(t *testing.T) {
+	t.Run("leave the other workers to running AutoScalers, and are all served", func(t *testing.T) {
+		const newcomers = 1000
+		q := newTestQueue(t)
+		for i := range newcomers {
+			q.Add(requestFor(fmt.Sprint("team-", i%100), fmt.Sprint("new-", i)))
+		}
+		first, _ := q.Get()
+		second, _ := q.Get()
+		q.AddWithOpts(priorityqueue.AddOpts{Priority: new(samplePriority)}, requestFor("team-99", "running"))
+
+		next, _ := q.Get()
+		assert.Equal(t, "running", next.Name)
+
+		served := map[reconcile.Request]bool{first: true, second: true}
+		for _, request := range []reconcile.Request{first, second, next} {
+			q.Done(request)
+		}
+		for len(served) < newcomers {
+			request, _ := q.Get()
+			require.False(t, served[request], request)
+			served[request] = true
+			q.Done(request)
+		}
+		assert.Empty(t, q.newcomers.admitted)
+	})
 }

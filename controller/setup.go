@@ -75,7 +75,7 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager, workers int) error {
 		WatchesRawSource(source.Func(r.watchManagers)).
 		WatchesRawSource(source.Func(r.watchSamples)).
 		Watches(&v1alpha1.MetricProfile{}, handler.EnqueueRequestsFromMapFunc(r.byProfile), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		WithOptions(controller.Options{MaxConcurrentReconciles: workers, NewQueue: newFairQueue}).
+		WithOptions(controller.Options{MaxConcurrentReconciles: workers, NewQueue: r.newQueue(workers)}).
 		Complete(r)
 }
 
