@@ -25,7 +25,8 @@ func (p *Policy) demand(i int, o *Observation, m *Memory) MetricTrace {
 	}
 	needed := metric.needed(sample)
 	if pods := sample.Pods; pods != nil {
-		needed = metric.podNeed(pods, o.Current, m.start(o.Current, o.Now, pods.age(o.Now)))
+		sharedBy := m.Windows[i].sharedBy(pods, metric.Behavior.DownStabilization, p.PollInterval, o.Now)
+		needed = metric.podNeed(pods, o.Current, sharedBy)
 	}
 	t.Raw = rawDemand(needed)
 	t.Tolerated, t.Rule = metric.Behavior.tolerate(t.Raw, needed, o.Current, m.Windows[i].unmet(o.Current))

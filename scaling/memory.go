@@ -40,6 +40,8 @@ type Window struct {
 	Key uint64
 	// Down has the highest demands, Up the lowest, and Forecast the highest forecasts.
 	Down, Up, Forecast History
+	// Running has the highest numbers of running pods, for a metric of pods.
+	Running History
 }
 
 // Scaled returns the memory after a successful write. A failed write must not be recorded.

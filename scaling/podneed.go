@@ -54,39 +54,47 @@ func (m *Metric) provenNeed(l *PodLoad) float64 {
 // Only up can exceed current. So replicas are removed only if the running pods have room to spare
 // even when every pod that nothing is known about uses its whole request.
 //
-// sharedBy is the count when the oldest sample began. If replicas were removed since then, the samples
-// do not show the load that the remaining pods have taken over, and down is raised in proportion.
-// Otherwise each scale-down would cause the next.
+// sharedBy is the number of pods that may have shared the load in the samples. If fewer run now, they have
+// taken over load that the samples do not show yet, and down is raised in proportion.
 //
 // current differs from l.Replicas for a simulated count, that of a dry run or the one without a forecast.
-func (m *Metric) podNeed(l *PodLoad, current int32, sharedBy int64) float64 {
+func (m *Metric) podNeed(l *PodLoad, current, sharedBy int32) float64 {
 	replicas, highest := float64(l.Replicas), float64(min(l.Replicas, current))
 	if up := m.provenNeed(l); up > highest {
 		return up
 	}
 	load, known := l.average(math.MaxInt32, true)
-	_, measured := l.Average()
-	running := measured + l.Unmeasured
+	running := l.running()
 	perUnknown := 1.0
 	if m.PerPod.RelativeToRequest {
 		perUnknown = max(1, 100/m.TargetPerReplica)
 	}
 	down := load/m.TargetPerReplica*float64(known) + float64(running-known)*perUnknown
+	down *= float64(max(sharedBy, running)) / float64(running)
 	if down >= (1-m.Behavior.ToleranceDown)*float64(running) {
 		down = max(down, replicas*down/float64(running))
-	}
-	if current == l.Replicas && sharedBy > int64(current) {
-		down *= float64(sharedBy) / float64(current)
 	}
 	return min(highest, down)
 }
 
-// age is the time since the oldest sample began, 0 if that is not known.
-func (l *PodLoad) age(now time.Time) time.Duration {
-	if l.Since.IsZero() {
+// running is the number of measured and unmeasured pods.
+func (l *PodLoad) running() int32 {
+	_, measured := l.Average()
+	return measured + l.Unmeasured
+}
+
+// sharedBy records the running pods, and returns the most that ran while the samples were taken. Without
+// that, a scale-down or the end of a surge would look like less load and cause another scale-down.
+//
+// It returns 0 if the scale-down window outlasts the samples. The window then still holds the demand
+// from before, and would hold a raised one for too long.
+func (w *Window) sharedBy(l *PodLoad, stabilization, poll time.Duration, now time.Time) int32 {
+	span := now.Sub(l.Since) + poll
+	if l.Since.IsZero() || stabilization >= span {
 		return 0
 	}
-	return now.Sub(l.Since)
+	w.Running = w.Running.add(now, span, l.running(), higher)
+	return w.Running.Demands[0].Replicas
 }
 
 // isValid reports whether there is a measured pod, and no number that would poison the arithmetic.

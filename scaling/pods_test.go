@@ -145,6 +145,25 @@ func TestPodNeed(t *testing.T) {
 		assert.EqualValues(t, 4, l.at(poll, measured(cpuOfPods, 4, start.Add(poll), podsOf{4, readyPod, 23})).Replicas)
 		assert.EqualValues(t, 2, l.at(time.Minute, measured(cpuOfPods, 4, start.Add(time.Minute), podsOf{4, readyPod, 23})).Replicas, "the load has fallen")
 	})
+	t.Run("does not scale down on samples from a surge that has ended", func(t *testing.T) {
+		l := newLoop(at60Percent(cpuOfPods), 10)
+		l.at(0, measured(cpuOfPods, 10, start, podsOf{20, readyPod, 30}))
+		assert.EqualValues(t, 10, l.at(poll, measured(cpuOfPods, 10, start.Add(poll), podsOf{10, readyPod, 30})).Replicas)
+	})
+	t.Run("does not take removed Pending pods for pods that shared the load", func(t *testing.T) {
+		l := newLoop(at60Percent(cpuOfPods), 60)
+		require.EqualValues(t, 18, l.at(0, measured(cpuOfPods, 60, start, podsOf{40, pendingPod, unscraped}, podsOf{20, readyPod, 53})).Replicas)
+		assert.EqualValues(t, 15, l.at(poll, measured(cpuOfPods, 18, start.Add(poll), podsOf{18, readyPod, 44.5})).Replicas)
+	})
+	t.Run("goes down in steps without waiting for another window", func(t *testing.T) {
+		p := at60Percent(cpuOfPods)
+		p.Metrics[0].Behavior.DownStabilization, p.Metrics[0].Behavior.Down = 5*time.Minute, []scaling.Step{{Replicas: 5, Period: poll}}
+		l := newLoop(p, 60)
+		for at := time.Duration(0); at <= 7*time.Minute; at += poll {
+			l.at(at, measured(cpuOfPods, l.current, start.Add(at), podsOf{int(l.current), readyPod, 900 / float64(l.current)}))
+		}
+		assert.EqualValues(t, 15, l.current)
+	})
 	t.Run("gives a simulated count what the real pods need", func(t *testing.T) {
 		for _, simulated := range []int32{2, 10, 30} {
 			d := newLoop(at60Percent(cpuOfPods), simulated).at(0, measured(cpuOfPods, 10, start, podsOf{10, readyPod, 36}))
