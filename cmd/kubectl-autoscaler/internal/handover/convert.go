@@ -24,6 +24,8 @@ type result struct {
 	drafts []*draft
 	// failures say what could not be read or converted, and why.
 	failures []string
+	// unrendered is that of the input.
+	unrendered []string
 	// generated counts the HPAs that were skipped because their ScaledObject is in the input.
 	generated int
 }
@@ -31,7 +33,7 @@ type result struct {
 type objectKey struct{ namespace, name string }
 
 func convertAll(ctx context.Context, in input, with settings) *result {
-	r := &result{failures: slices.Clone(in.unreadable)}
+	r := &result{failures: slices.Clone(in.unreadable), unrendered: in.unrendered}
 	scaledObjects := map[objectKey]bool{}
 	for _, s := range in.sources {
 		if s.GetKind() == kindScaledObject {
@@ -82,10 +84,13 @@ func convert(ctx context.Context, s source, with settings) (*draft, error) {
 	default:
 		err = fmt.Errorf("apiVersion %s is not supported: use %s", version, kinds[s.GetKind()].GroupVersion())
 	}
+	if err == nil {
+		err = d.validate(ctx)
+	}
 	if err != nil {
 		return nil, err
 	}
-	return d, d.validate(ctx)
+	return d, nil
 }
 
 // noteCollisions finds drafts that cannot be applied together, for example those of two overlays.

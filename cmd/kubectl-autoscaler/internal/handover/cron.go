@@ -38,7 +38,7 @@ func (d *draft) addCronTrigger(t *trigger) error {
 		name := unique(dnsLabel(t.id), func(name string) bool {
 			return slices.ContainsFunc(s.Schedules, func(other v1alpha1.Schedule) bool { return other.Name == name })
 		})
-		s.Schedules = append(s.Schedules, v1alpha1.Schedule{Name: name, Start: r.start, TimeZone: zone, DurationSeconds: int32(r.duration / time.Second), MinReplicas: &floor})
+		s.Schedules = append(s.Schedules, v1alpha1.Schedule{Name: name, Start: r.start, TimeZone: zone, DurationSeconds: int32(r.duration.Seconds()), MinReplicas: &floor})
 	}
 	if len(recurrences) > 1 || recurrences[0].start != start {
 		d.note(remark, "KEDA keeps trigger %s active whenever its next end comes before its next start. Its schedules cover those periods; check that they are the ones you intended.", t.id)

@@ -1,10 +1,12 @@
 package handover
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -68,10 +70,15 @@ func decodeAnnotation[T any](d *draft, key string) (decoded T, err error) {
 }
 
 func explainDecodeError(err error) error {
-	if mismatch, ok := errors.AsType[*json.UnmarshalTypeError](err); ok && mismatch.Field != "" {
-		return fmt.Errorf("%s must be of type %s, but is a %s", mismatch.Field, mismatch.Type.Kind(), mismatch.Value)
+	mismatch, ok := errors.AsType[*json.UnmarshalTypeError](err)
+	if !ok || mismatch.Field == "" {
+		return err
 	}
-	return err
+	expected := map[reflect.Kind]string{
+		reflect.Int32: "a whole number without quotes", reflect.Bool: "true or false without quotes",
+		reflect.String: "a string in quotes", reflect.Slice: "a list",
+	}[mismatch.Type.Kind()]
+	return fmt.Errorf("%s must be %s (found: %s)", mismatch.Field, cmp.Or(expected, "a map"), mismatch.Value)
 }
 
 // quantityFields are the fields of all HPA versions that hold a quantity.

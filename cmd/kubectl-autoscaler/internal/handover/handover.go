@@ -50,6 +50,7 @@ type options struct {
 	kube      kube.Flags
 	files     []string
 	recursive bool
+	exclude   []string
 	all       bool
 	metrics   string
 	endpoint  string
@@ -72,6 +73,7 @@ func Command(streams cli.Streams) *cobra.Command {
 	o.kube.AddAll(flags)
 	flags.StringArrayVarP(&o.files, "filename", "f", nil, `File or folder to read instead of the cluster, or "-" for standard input. Can be repeated.`)
 	flags.BoolVarP(&o.recursive, "recursive", "R", false, "Read folders recursively.")
+	flags.StringArrayVar(&o.exclude, "exclude", nil, "Files or folders to leave out of a folder, as a pattern like those of .gitignore. Can be repeated.")
 	flags.BoolVar(&o.all, "all", false, "Convert every HPA and ScaledObject in the namespace.")
 	flags.StringVar(&o.metrics, "metrics", metricsNative, "How to translate an HPA's metrics: native keeps them as they are, profiles reads them from Prometheus through MetricProfiles.")
 	flags.StringVar(&o.endpoint, "endpoint", "main", "Name of the Prometheus endpoint in the operator's configuration.")

@@ -98,12 +98,12 @@ func TestFailures(t *testing.T) {
 		"autoscaling/v2beta1":             {strings.Replace(hpaHead, "/v2", "/v2beta1", 1), "no supported cluster serves autoscaling/v2beta1"},
 		"KEDA 1":                          {strings.Replace(kedaHead, "keda.sh", "keda.k8s.io", 1), "the API of KEDA 1"},
 		"an unknown version":              {strings.Replace(hpaHead, "/v2", "/v3", 1), "apiVersion autoscaling/v3 is not supported: use autoscaling/v2"},
-		"another kind":                    {"apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x}\n", "contains no HorizontalPodAutoscaler or ScaledObject"},
+		"another kind":                    {"apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x}\n", `contains no HorizontalPodAutoscaler or ScaledObject, only "ConfigMap"`},
 		"an empty file":                   {"", "contains no objects"},
 		"binary data":                     {"\x00\x01", "error: stdin:"},
 		"an enormous file":                {strings.Repeat("# nothing\n", 500_000), "larger"},
 		"a duplicate key":                 {hpaHead + "  maxReplicas: 30\n", "the key maxReplicas is duplicated in line 9"},
-		"a field of the wrong type":       {strings.Replace(hpaHead, "minReplicas: 2", "minReplicas: many", 1), "HorizontalPodAutoscaler production/web: spec.minReplicas must be of type int32, but is a string"},
+		"a field of the wrong type":       {strings.Replace(hpaHead, "minReplicas: 2", "minReplicas: many", 1), "HorizontalPodAutoscaler production/web: spec.minReplicas must be a whole number without quotes (found: string)"},
 		"a Kustomize patch":               {strings.Replace(hpaHead, "scaleTargetRef:", "#", 1), "kubectl kustomize"},
 		"bounds in the wrong order":       {strings.Replace(hpaHead, "minReplicas: 2", "minReplicas: 21", 1), "spec.minReplicas is 21 and spec.maxReplicas is 20"},
 		"a metric without a target":       {metric("{type: Value}"), "spec.metrics[0]: it has no usable target"},
@@ -205,6 +205,24 @@ func TestSeveralAutoscalers(t *testing.T) {
 		assert.Contains(t, out, "a.yaml:2:1: HorizontalPodAutoscaler production/other\n")
 		assert.Regexp(t, `(?s)Ready to apply: 1\n.*To review: 1\n.*b.yaml:2:1: ScaledObject production/web\n  Not converted: 1\n.*d.yaml:2:1: .*v2beta1.*HPAs skipped .*: 1\n$`, advice)
 	})
+	t.Run("skips the files of a repository that are not manifests", func(t *testing.T) {
+		dir := t.TempDir()
+		require.NoError(t, os.MkdirAll(filepath.Join(dir, "chart", "templates"), 0o700))
+		for name, text := range map[string]string{
+			"hpa.yaml": other, "old.yaml": hpaHead, "kustomization.yaml": "{resources: [hpa.yaml], patches: [{path: patch.yaml}]}",
+			"patch.yaml":       "{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: other}, spec: {maxReplicas: 5}}",
+			"chart/Chart.yaml": "apiVersion: v2\nname: shop", "chart/values.yaml": "replicas: 2",
+			"chart/templates/hpa.yaml": "{{- if .Values.hpa }}" + hpaHead + "{{- end }}\n",
+		} {
+			require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600))
+		}
+
+		out, advice, code := execute(t, "", "-R", "-f", dir, "--exclude", "old.yaml")
+
+		assert.Zero(t, code, advice)
+		assert.Equal(t, 1, strings.Count(out, "kind: AutoScaler"))
+		assert.Regexp(t, `(?s)not rendered: 2\n.*templates/hpa.yaml.*kustomization.yaml`, advice)
+	})
 	t.Run("fails if a part of the input is unreadable", func(t *testing.T) {
 		out, advice, code := run(t, other+"---\nkind: ScaledObject\n\tspec: [")
 		assert.Equal(t, cli.ExitError, code)
@@ -237,7 +255,7 @@ func TestSeveralAutoscalers(t *testing.T) {
 func TestReport(t *testing.T) {
 	t.Run("goes live through the manifest", func(t *testing.T) {
 		_, _, advice := drafted(t, hpaHead)
-		for _, step := range []string{"kubectl apply -f draft.yaml", "Remove dryRun: true from the manifest", "kubectl -n production delete hpa web", "wait scalebinding/web"} {
+		for _, step := range []string{"kubectl apply -f draft.yaml", "Set dryRun: false in the manifest", "kubectl -n production delete hpa web", "wait scalebinding/web"} {
 			assert.Contains(t, advice, step)
 		}
 		assert.NotContains(t, advice, "patch")

@@ -153,7 +153,8 @@ func TestMetricsAsProfiles(t *testing.T) {
 			require.NoError(t, err)
 			i := slices.IndexFunc(ofChart, func(p *v1alpha1.MetricProfile) bool { return p.Name == tc.profile })
 			require.GreaterOrEqual(t, i, 0)
-			assert.Contains(t, strings.Join(strings.Fields(ofChart[i].Spec.Query), " "), strings.Join(strings.Fields(podsOfTarget), " "))
+			query := strings.ReplaceAll(ofChart[i].Spec.Query, `, pod!="<others>"`, "") // this matcher has no effect on the result
+			assert.Contains(t, strings.Join(strings.Fields(query), " "), strings.Join(strings.Fields(podsOfTarget), " "))
 		})
 	}
 	t.Run("guesses the queries of an adapter", func(t *testing.T) {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
@@ -12,9 +13,11 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/kustomize"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/manifest"
 )
 
@@ -43,7 +46,7 @@ func (s source) reference() string { return kindPrefix(s.GetKind()) + s.GetName(
 func (s source) String() string {
 	text := s.GetKind() + " " + strings.TrimPrefix(s.GetNamespace()+"/"+s.GetName(), "/")
 	if s.document != nil {
-		text = s.document.Position.String() + ": " + text
+		text = fmt.Sprintf("%s: %s", s.document.Position, text)
 	}
 	return cli.Escape(strings.TrimSpace(text))
 }
@@ -52,6 +55,8 @@ func (s source) String() string {
 type input struct {
 	sources    []source
 	unreadable []string
+	// unrendered has a message for each template or kustomization that may define or change an autoscaler.
+	unrendered []string
 }
 
 // selection is what the arguments ask for. An empty field matches everything.
@@ -158,11 +163,22 @@ func list(ctx context.Context, reader client.Reader, namespace string, wanted se
 // readFiles sets a missing namespace only from -n. The context's namespace says nothing about where
 // Kustomize or Helm will put the object.
 func (o *options) readFiles(wanted selection) (input, error) {
-	reader := manifest.Source{In: o.streams.In, Recursive: o.recursive, Keep: func(_, kind string) bool { return kinds[kind].Kind != "" }}
+	otherKinds := sets.New[string]()
+	keep := func(_, kind string) bool {
+		if !isAutoscaler("", kind) {
+			otherKinds.Insert(strconv.Quote(kind))
+		}
+		return isAutoscaler("", kind)
+	}
+	reader := manifest.Source{In: o.streams.In, Recursive: o.recursive, Exclude: o.exclude, Keep: keep, Ours: isAutoscaler}
+	if err := reader.Validate(); err != nil {
+		return input{}, err
+	}
 	set := reader.Read(o.files...)
-	var in input
-	for _, err := range set.Errors {
-		in.unreadable = append(in.unreadable, cli.Escape(err.Position.String()+": "+err.Message))
+	kustomize.RemovePatches(&reader, set)
+	in := input{unreadable: messages(set.Errors), unrendered: messages(set.Notes)}
+	for _, file := range set.Kustomizations {
+		in.unrendered = append(in.unrendered, cli.Escape(file)+": its patches and namespace are not applied; to include them, pipe the output of kubectl kustomize to -f -")
 	}
 	var others []string
 	for _, document := range set.Documents {
@@ -176,18 +192,38 @@ func (o *options) readFiles(wanted selection) (input, error) {
 			others = append(others, s.reference())
 		}
 	}
-	inNamespace := func(s source) bool { return s.GetNamespace() == o.kube.ExplicitNamespace() }
-	if wanted.name != "" && o.kube.ExplicitNamespace() != "" && slices.ContainsFunc(in.sources, inNamespace) {
-		in.sources = slices.DeleteFunc(in.sources, func(s source) bool { return !inNamespace(s) })
+	if wanted.name != "" {
+		in.sources = preferNamespace(in.sources, o.kube.ExplicitNamespace())
 	}
-	files := strings.Join(o.files, ", ")
-	switch {
-	case len(in.sources)+len(in.unreadable) > 0:
+	if len(in.sources)+len(in.unreadable) > 0 {
 		return in, nil
-	case set.Empty():
-		return input{}, fmt.Errorf("%s: contains no objects", files)
-	case len(others) > 0:
-		return input{}, fmt.Errorf("%s: contains no %s, only %s", files, wanted, cli.Escape(strings.Join(others, ", ")))
 	}
-	return input{}, fmt.Errorf("%s: contains no %s", files, wanted)
+	if len(others) == 0 {
+		others = sets.List(otherKinds)
+	}
+	problem := "contains no objects"
+	if len(others) > 0 {
+		problem = fmt.Sprintf("contains no %s, only %s", wanted, cli.Escape(strings.Join(others, ", ")))
+	}
+	return input{}, errors.New(strings.Join(append([]string{strings.Join(o.files, ", ") + ": " + problem}, in.unrendered...), "\n"))
+}
+
+// isAutoscaler accepts every version, so that an unsupported one gets an explanation.
+func isAutoscaler(_, kind string) bool { return kind == kindHPA || kind == kindScaledObject }
+
+func messages(errs []manifest.ReadError) []string {
+	var texts []string
+	for _, err := range errs {
+		texts = append(texts, cli.Escape(fmt.Sprintf("%s: %s", err.Position, err.Message)))
+	}
+	return texts
+}
+
+// preferNamespace lets -n choose among equally named sources.
+func preferNamespace(sources []source, namespace string) []source {
+	inside := slices.DeleteFunc(slices.Clone(sources), func(s source) bool { return s.GetNamespace() != namespace })
+	if namespace == "" || len(inside) == 0 {
+		return sources
+	}
+	return inside
 }

@@ -136,7 +136,6 @@ func TestFallback(t *testing.T) {
 	})
 }
 
-// test/operator runs these queries on a real Prometheus.
 func TestQueues(t *testing.T) {
 	for name, tc := range map[string]struct{ trigger, query, target, note string }{
 		"RabbitMQ over AMQP counts ready messages": {

@@ -66,7 +66,7 @@ func (r *result) writeReport(w io.Writer) {
 	} else {
 		writeSteps(w, "NAMESPACE", "NAME", "DEPLOYMENT", "KIND NAME")
 	}
-	if !isSingle || r.generated > 0 {
+	if !isSingle || r.generated+len(r.unrendered) > 0 {
 		r.writeSummary(w)
 	}
 }
@@ -115,13 +115,13 @@ func writeSteps(w io.Writer, namespace, name, target, old string) {
      To try it on recorded load first:
        kubectl autoscaler replay -f draft.yaml --load load.json --compare hpa
 
-  2. Remove dryRun: true from the manifest and apply it again. The AutoScaler then waits for its turn.
+  2. Set dryRun: false in the manifest and apply it again. The AutoScaler then waits for its turn.
 
   3. Remove the old autoscaler from your manifests and delete it. The AutoScaler takes over.
        %[1]s delete %[4]s
        %[1]s wait autoscaler/%[2]s --for=condition=Bound --timeout=60s
 
-To roll back, set paused: true in the manifest and apply it. Wait until the guard is open, recreate the old
+To roll back, set dryRun: true in the manifest and apply it. Wait until the guard is open, recreate the old
 autoscaler, and delete the AutoScaler.
        %[1]s wait scalebinding/%[3]s --for=jsonpath='{.spec.guard}'=Open --timeout=60s
 
@@ -139,15 +139,15 @@ func (r *result) writeSummary(w io.Writer) {
 		}
 	}
 	fmt.Fprintf(w, "\nSummary\n  Ready to apply: %d\n", len(r.drafts)-len(review)-len(setUp))
-	for _, group := range []struct {
-		heading string
-		lines   []string
-	}{{"Complete, but with something to set up first", setUp}, {"To review", review}, {"Not converted", r.failures}} {
-		fmt.Fprintf(w, "  %s: %d\n", group.heading, len(group.lines))
-		for _, line := range group.lines {
-			fmt.Fprintln(w, "     ", line)
+	writeGroup := func(heading string, lines []string) {
+		if len(lines) > 0 {
+			fmt.Fprintf(w, "  %s: %d\n      %s\n", heading, len(lines), strings.Join(lines, "\n      "))
 		}
 	}
+	writeGroup("Complete, but with something to set up first", setUp)
+	writeGroup("To review", review)
+	writeGroup("Not converted", r.failures)
+	writeGroup("Files that were not rendered", r.unrendered)
 	if r.generated > 0 {
 		fmt.Fprintf(w, "  HPAs skipped because they belong to one of these ScaledObjects: %d\n", r.generated)
 	}

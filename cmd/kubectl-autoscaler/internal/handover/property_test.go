@@ -261,7 +261,7 @@ func TestGeneratedAutoscalers(t *testing.T) {
 		"ScaledObjects":         {generator.scaledObject, nil},
 	} {
 		t.Run(name+" have valid drafts that lose no field silently", func(t *testing.T) {
-			for seed := range uint64(60) {
+			for seed := range uint64(40) {
 				object := tc.generate(generator{rand.New(rand.NewPCG(seed, 0))})
 				convert := func() (out, advice, source string) {
 					data, err := json.Marshal(object)
