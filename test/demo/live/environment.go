@@ -15,7 +15,9 @@ import (
 	"example.com/platform/autoscale-operator/test/env/binaries"
 	"example.com/platform/autoscale-operator/test/env/cluster"
 	"example.com/platform/autoscale-operator/test/env/install"
+	"example.com/platform/autoscale-operator/test/env/podmodel"
 	"example.com/platform/autoscale-operator/test/env/process"
+	"example.com/platform/autoscale-operator/test/env/promserver"
 )
 
 const (
@@ -31,6 +33,7 @@ const (
 type environment struct {
 	tools      binaries.Set
 	cluster    *cluster.Cluster
+	pods       *podmodel.Model
 	service    *http.Server
 	prometheus *process.Process
 	operator   *process.Process
@@ -39,7 +42,7 @@ type environment struct {
 // start builds any missing binaries and starts the components in order. After an error, call stop to
 // clean up.
 func (e *environment) start(ctx context.Context) (err error) {
-	options := cluster.Options{Dir: dir, Nodes: &cluster.Nodes{Count: 1, ReadyDelay: time.Second}}
+	options := cluster.Options{Dir: dir, Controllers: true}
 	if e.tools, err = binaries.Build(ctx, os.Stdout, append(options.Tools(), binaries.Kubectl, binaries.Prometheus)...); err != nil {
 		return err
 	}
@@ -47,7 +50,10 @@ func (e *environment) start(ctx context.Context) (err error) {
 	if e.cluster, err = cluster.Start(ctx, options); err != nil {
 		return err
 	}
-	console.Verified("etcd, API server, controllers and a node are ready")
+	if e.pods, err = podmodel.Start(ctx, e.cluster.Config(), podmodel.Options{Resolution: time.Second}); err != nil {
+		return err
+	}
+	console.Verified("etcd, API server, controllers and a node with simulated pods are ready")
 	ports := make([]int, 5)
 	for i := range ports {
 		if ports[i], err = e.cluster.ReservePort(); err != nil {
@@ -57,7 +63,8 @@ func (e *environment) start(ctx context.Context) (err error) {
 	if err := e.serveMetrics(ctx, address(ports[0])); err != nil {
 		return err
 	}
-	if err := e.startPrometheus(ctx, address(ports[0]), address(ports[1])); err != nil {
+	job := promserver.Job{Name: "service", Address: address(ports[0]), Path: "/metrics", Interval: time.Second}
+	if e.prometheus, err = promserver.Start(ctx, e.tools.Path(binaries.Prometheus), dir, address(ports[1]), job); err != nil {
 		return err
 	}
 	console.Verified("Prometheus scrapes the service")
@@ -93,26 +100,6 @@ func (e *environment) serveMetrics(ctx context.Context, address string) error {
 	return setLoad(50)
 }
 
-const prometheusConfig = `global: {scrape_interval: 1s, scrape_timeout: 1s}
-scrape_configs:
-- job_name: service
-  static_configs:
-  - targets: [%q]
-`
-
-func (e *environment) startPrometheus(ctx context.Context, target, address string) (err error) {
-	config := filepath.Join(dir, "prometheus.yaml")
-	if err := os.WriteFile(config, fmt.Appendf(nil, prometheusConfig, target), 0o600); err != nil {
-		return err
-	}
-	e.prometheus, err = process.Start(ctx, process.Spec{
-		Name: "prometheus", Path: e.tools.Path(binaries.Prometheus), Dir: dir,
-		Args:  []string{"--config.file=" + config, "--storage.tsdb.path=" + filepath.Join(dir, "prometheus"), "--web.listen-address=" + address},
-		Ready: process.HTTPProbe(http.DefaultClient, "http://"+address+"/-/ready"),
-	})
-	return err
-}
-
 func (e *environment) startOperator(ctx context.Context, prometheus string, webhookPort int, metrics, probes string) error {
 	endpoint := map[string]any{"name": "main", "url": "http://" + prometheus}
 	installed, err := install.Apply(ctx, e.cluster.Config(), install.Options{
@@ -140,6 +127,9 @@ func (e *environment) stop() error {
 	}
 	if e.service != nil {
 		errs = append(errs, e.service.Close())
+	}
+	if e.pods != nil {
+		e.pods.Stop()
 	}
 	if e.cluster != nil {
 		errs = append(errs, e.cluster.Stop())

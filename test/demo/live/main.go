@@ -65,7 +65,7 @@ func (d *demo) play(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if d.record, err = startRecord(ctx, d.cluster.Config()); err != nil {
+	if d.record, err = startRecord(ctx, d.cluster.Config(), service); err != nil {
 		return err
 	}
 	if _, err := console.Run(ctx, "kubectl config set-context --current --namespace="+namespace); err != nil {

@@ -15,7 +15,7 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// change is an observed value of the service's spec.replicas.
+// change is an observed value of a Deployment's spec.replicas.
 type change struct {
 	at       time.Time
 	replicas int32
@@ -23,19 +23,19 @@ type change struct {
 	manager string
 }
 
-// record collects every change of the service's replica count from a watch.
+// record collects every change of a Deployment's replica count from a watch.
 type record struct {
 	mu      sync.Mutex
 	changes []change
 	ended   bool
 }
 
-func startRecord(ctx context.Context, config *rest.Config) (*record, error) {
+func startRecord(ctx context.Context, config *rest.Config, deployment string) (*record, error) {
 	client, err := kubernetes.NewForConfig(config)
 	if err != nil {
 		return nil, err
 	}
-	watch, err := client.AppsV1().Deployments(namespace).Watch(ctx, metav1.ListOptions{FieldSelector: "metadata.name=" + service})
+	watch, err := client.AppsV1().Deployments(namespace).Watch(ctx, metav1.ListOptions{FieldSelector: "metadata.name=" + deployment})
 	if err != nil {
 		return nil, err
 	}

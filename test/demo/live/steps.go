@@ -86,6 +86,12 @@ var steps = []step{
 	}},
 	{"The load is gone. The count follows when the scale-down window has passed", []action{scaleDown}},
 	{"Who wrote the replica count", []action{history}},
+	{"Another service scales on CPU, without Prometheus. A rollout does not change its count", []action{
+		deploySearch,
+		run("kubectl wait autoscaler/search --for=condition=MetricsAvailable --timeout=60s"),
+		run("kubectl get autoscaler search"),
+		rollOutSearch,
+	}},
 }
 
 func run(command string) action {
