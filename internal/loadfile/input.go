@@ -102,7 +102,7 @@ func (in *input) firstLines() ([]string, error) {
 			return nil, &PositionError{Line: len(lines) + 1, Err: err}
 		}
 		lines, size = append(lines, strings.TrimSuffix(line, "\n")), size+len(line)
-		if err != nil {
+		if errors.Is(err, io.EOF) {
 			break
 		}
 		limit.endRow()

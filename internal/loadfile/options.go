@@ -88,6 +88,7 @@ func (*Decimal) Type() string { return "separator" }
 
 type locationFlag struct{ location **time.Location }
 
+// Set implements pflag.Value.
 func (f locationFlag) Set(name string) error {
 	location, err := time.LoadLocation(name)
 	if err != nil {
@@ -97,6 +98,7 @@ func (f locationFlag) Set(name string) error {
 	return nil
 }
 
+// String implements pflag.Value.
 func (f locationFlag) String() string {
 	if f.location == nil || *f.location == nil {
 		return ""
@@ -104,4 +106,5 @@ func (f locationFlag) String() string {
 	return (*f.location).String()
 }
 
+// Type implements pflag.Value.
 func (locationFlag) Type() string { return "zone" }

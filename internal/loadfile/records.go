@@ -42,7 +42,8 @@ func (t *Table) records() (*records, error) {
 // next advances to the next row of data. It returns false at the end and after an error.
 func (r *records) next(ctx context.Context) (bool, error) {
 	for {
-		if r.count++; r.count%4096 == 0 && ctx.Err() != nil {
+		r.count++
+		if r.count%4096 == 0 && ctx.Err() != nil {
 			return false, ctx.Err()
 		}
 		var err error

@@ -171,7 +171,8 @@ func (c *columnSurvey) add(cell string) {
 }
 
 func (c *columnSurvey) addText(cell string) {
-	if c.texts++; c.texts == 1 {
+	c.texts++
+	if c.texts == 1 {
 		c.firstText = cell
 	}
 	c.hasSeveralTexts = c.hasSeveralTexts || cell != c.firstText

@@ -157,7 +157,8 @@ func (c *columnSample) middle() (value, step float64) {
 	for i := 1; i < len(c.numbers); i++ {
 		steps = append(steps, c.numbers[i]-c.numbers[i-1])
 	}
-	if slices.Sort(steps); len(steps) > 0 {
+	slices.Sort(steps)
+	if len(steps) > 0 {
 		step = steps[len(steps)/2]
 	}
 	return c.numbers[len(c.numbers)/2], step

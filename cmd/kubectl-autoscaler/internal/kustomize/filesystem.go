@@ -32,7 +32,8 @@ func newFileSystem(all []*kustomization) *fileSystem {
 
 // ReadFile is how Kustomize loads every local file.
 func (f *fileSystem) ReadFile(path string) ([]byte, error) {
-	if f.reads++; f.reads > maxReads {
+	f.reads++
+	if f.reads > maxReads {
 		return nil, fmt.Errorf("it reads more than %d files", maxReads)
 	}
 	if manifest.IsKustomization(path) {

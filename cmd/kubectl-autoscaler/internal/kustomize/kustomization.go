@@ -167,6 +167,8 @@ var remotePattern = regexp.MustCompile(`(?i)^(https?:|[a-z][a-z0-9+.-]*://|git::
 func isRemote(reference string) bool { return remotePattern.MatchString(reference) }
 
 // addReferences follows every field from which Kustomize loads a file, other than those of the generators.
+//
+//nolint:staticcheck // repositories still use the deprecated fields
 func (l *loader) addReferences(k *kustomization, spec *types.Kustomization) {
 	for _, reference := range slices.Concat(spec.Resources, spec.Components) {
 		l.addResource(k, reference)
@@ -339,6 +341,8 @@ func (l *loader) addTransformerPaths(k *kustomization, config transformerConfig)
 
 // encode sets the text that Kustomize reads. It replaces the deprecated fields, of which Kustomize would warn on the
 // process's standard error without naming a file.
+//
+//nolint:staticcheck // repositories still use the deprecated fields
 func (k *kustomization) encode(spec *types.Kustomization) (err error) {
 	var patches []types.Patch
 	for _, entry := range spec.PatchesStrategicMerge {

@@ -60,6 +60,10 @@ func Open(ctx context.Context, name string, o Options) (*File, error) {
 		f.json = ReadJSON(textfile.NewReader(in), o.Series, o.Warn)
 		return f, nil
 	}
+	if bytes.Contains(text, []byte(`"resultType"`)) {
+		err := errors.New("has text before its JSON, such as a comment, HTTP headers or a code fence; remove it")
+		return nil, errors.Join(&PositionError{Name: f.Name(), Err: err}, f.Close())
+	}
 	var content io.Reader = in
 	if f.size > 0 {
 		content = f.file

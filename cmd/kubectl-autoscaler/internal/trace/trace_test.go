@@ -116,6 +116,7 @@ func TestWhatCannotBeReadIsSaidWithItsPlace(t *testing.T) {
 		"a cut file":              {`{"status":"success","data":{"resultType":"matrix","result":[{"metric":{},"values":[[1,"1"],`, ":1:92: ends in the middle"},
 		"no JSON":                 {"{\n  \"data\": x\n}", ":2:"},
 		"other JSON":              {`{"data":[1,2]}`, "is not a range query response"},
+		"more before it":          {"// saved\n" + answer(`[]`), "has text before its JSON"},
 		"more behind it":          {answer(`[{"metric":{},"values":[[1,"1"]]}]`) + "{}", "something after"},
 		"deep nesting":            {`{"x":` + strings.Repeat("[", 1<<20), "is nested more than 32 deep"},
 		"a long text":             {`{"status":"` + long + `"}`, "is longer than 1 MiB"},

@@ -113,8 +113,8 @@ func TestRepository(t *testing.T) {
 			outcome{0, []string{"chart/templates/web.yaml:0: note: : this is a template", "roles/web.yaml:1: note: : this is a template"}},
 		},
 		"notes a variable of Flux and reports other errors": {
-			tree{"a/web.yaml": webWith("20", "${MAX}\n  minReplicas: 2\n  pased: true")}, nil,
-			outcome{cli.ExitFound, []string{"a/web.yaml:6: note: AutoScaler default/web: spec.maxReplicas: the value has the variable ${MAX}", `unknown field "spec.pased"`}},
+			tree{"a/web.yaml": webWith("20", "${MAX}\n  minReplicas: 2\n  onHold: true")}, nil,
+			outcome{cli.ExitFound, []string{"a/web.yaml:6: note: AutoScaler default/web: spec.maxReplicas: the value has the variable ${MAX}", `unknown field "spec.onHold"`}},
 		},
 		"leaves out what is excluded": {
 			tree{"a/testdata/x.yaml": maxPatch(1), "docs/v1/bad/x.yaml": maxPatch(1), "b/x.draft.yaml": maxPatch(1), "c/x.yaml": maxPatch(1), "d/c/x.yaml": ownType + "["},
@@ -310,7 +310,7 @@ func TestConfig(t *testing.T) {
 func TestAllErrors(t *testing.T) {
 	t.Run("reports the errors of every step at once", func(t *testing.T) {
 		enter(t, tree{"web.yaml": webWith("  maxReplicas: 20\n", `  maxReplicas: 5000
-  pased: true
+  onHold: true
   dryRun: "yes"
   claimPolicy: Steal
   schedules: [{name: a, start: "61 * * * *", durationSeconds: 60, minReplicas: 3}]
@@ -318,7 +318,7 @@ func TestAllErrors(t *testing.T) {
   - {name: b, metricProfileRef: cpu}
 `})
 		outcome{cli.ExitFound, []string{
-			"at most 1000 replicas", `unknown field "spec.pased"`, "spec.dryRun: Invalid value", "spec.claimPolicy: Unsupported value", "spec.schedules[0].start",
+			"at most 1000 replicas", `unknown field "spec.onHold"`, "spec.dryRun: Invalid value", "spec.claimPolicy: Unsupported value", "spec.schedules[0].start",
 			`spec.metrics[1].targetPerReplica: Invalid value: 0.5: a fraction must be quoted: write "0.5"`, "spec.metrics[2].targetPerReplica",
 		}}.check(t)
 	})
