@@ -137,6 +137,9 @@ func (l *lineReader) Read(p []byte) (int, error) {
 	}
 	n, err := l.r.Read(p)
 	l.inRow += n
+	if !l.afterCR && bytes.IndexByte(p[:n], '\r') < 0 {
+		return n, err
+	}
 	kept := 0
 	for _, b := range p[:n] {
 		endsCRLF := l.afterCR && b == '\n'

@@ -4,9 +4,11 @@ import (
 	"bytes"
 	"fmt"
 	"io"
+	"math"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -214,6 +216,21 @@ func TestValues(t *testing.T) {
 			assert.Equal(t, tc.want, r.values)
 		})
 	}
+	t.Run("rounds as ParseFloat does", func(t *testing.T) {
+		random := rand.New(rand.NewPCG(1, 2))
+		var text strings.Builder
+		var want []string
+		for i := range 2000 {
+			number := strconv.FormatFloat(random.Float64()*math.Pow10(i%9), 'f', i%11, 64)
+			value, err := strconv.ParseFloat(number, 64)
+			require.NoError(t, err)
+			fmt.Fprintf(&text, "%d,%s\n", i, number)
+			want = append(want, fmt.Sprint(value))
+		}
+		r, err := read(t, text.String())
+		require.NoError(t, err)
+		assert.Equal(t, want, r.values)
+	})
 	t.Run("warns that durations are in seconds", func(t *testing.T) {
 		r, err := read(t, "0,250 ms\n15,1.2 s\n")
 		require.NoError(t, err)

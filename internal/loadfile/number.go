@@ -59,7 +59,33 @@ func signLength(text string) int {
 
 func isDigit(b byte) bool { return b >= '0' && b <= '9' }
 
-func hasDigit(text string) bool { return strings.ContainsAny(text, "0123456789") }
+func hasDigit(text string) bool { return text != "" && strings.ContainsAny(text, "0123456789") }
+
+// parseSimple is the fast path for 1234 and 1234.5. It reports false for anything else, including 1.234.
+func parseSimple(text string) (value float64, hasPoint, ok bool) {
+	const maxExactDigits = 15
+	var digits int64
+	point := -1
+	for i := range len(text) {
+		switch {
+		case isDigit(text[i]):
+			digits = 10*digits + int64(text[i]-'0')
+		case text[i] == '.' && point < 0 && i > 0:
+			point = i
+		default:
+			return 0, false, false
+		}
+	}
+	decimals := len(text) - 1 - point
+	switch {
+	case text == "" || len(text) > maxExactDigits:
+		return 0, false, false
+	case point < 0:
+		return float64(digits), false, true
+	}
+	// Both operands are exact, so the quotient is rounded as ParseFloat rounds.
+	return float64(digits) / math.Pow10(decimals), true, decimals != 3
+}
 
 func countDigits(text string) int {
 	n := 0
@@ -118,6 +144,17 @@ func (n number) decimals() (point, comma bool) {
 	_, point = n.plain(Point)
 	_, comma = n.plain(Comma)
 	return point, comma
+}
+
+// decimalsOf reports which decimal separators a cell can have. Neither means that it is not a number.
+func decimalsOf(cell string) (point, comma bool) {
+	if _, hasPoint, ok := parseSimple(cell); ok {
+		return true, !hasPoint
+	}
+	if n, ok := splitNumber(cell); ok {
+		return n.decimals()
+	}
+	return false, false
 }
 
 // value converts the number. If it is valid with either decimal separator, preferred decides.
@@ -186,6 +223,9 @@ type valueReader struct {
 }
 
 func (r *valueReader) read(text string) (Cell, error) {
+	if value, hasPoint, ok := parseSimple(text); ok && (!hasPoint || !r.isRequired) {
+		return Cell{Value: value}, nil
+	}
 	if cell, ok := parseWord(text); ok {
 		return cell, nil
 	}

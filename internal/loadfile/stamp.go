@@ -101,6 +101,9 @@ func unixSeconds(value float64) float64 {
 }
 
 func parseTimeNumber(text string) (float64, bool) {
+	if value, _, ok := parseSimple(text); ok {
+		return value, true
+	}
 	n, ok := splitNumber(text)
 	if !ok || n.suffix != "" {
 		return 0, false

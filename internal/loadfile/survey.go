@@ -155,10 +155,7 @@ func (c *columnSurvey) add(cell string) {
 		}
 		return
 	}
-	var point, comma bool
-	if n, ok := splitNumber(cell); ok {
-		point, comma = n.decimals()
-	}
+	point, comma := decimalsOf(cell)
 	if !point && !comma {
 		c.addText(cell)
 		return

@@ -95,11 +95,7 @@ func kindOf(cell string) cellKind {
 
 // isNumberLike is true for a number with any unit, known or not.
 func isNumberLike(cell string) bool {
-	n, ok := splitNumber(cell)
-	if !ok {
-		return false
-	}
-	point, comma := n.decimals()
+	point, comma := decimalsOf(cell)
 	return point || comma
 }
 
