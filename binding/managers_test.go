@@ -200,7 +200,7 @@ func TestFindLive(t *testing.T) {
 			clear(failing)
 			require.NoError(t, m.FindLive(t.Context(), "shop", "web"))
 
-			time.Sleep(notServedRetention + time.Millisecond)
+			time.Sleep(notServedRetention + time.Millisecond) //nolint:forbidigo // synctest has a fake clock
 
 			assert.ErrorAs(t, m.FindLive(t.Context(), "shop", "web"), new(*ManagerError))
 		})

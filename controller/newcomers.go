@@ -23,7 +23,8 @@ func (r *Reconciler) newQueue(workers int) func(string, workqueue.TypedRateLimit
 // isRunning reports whether the cache has an AutoScaler with a decision.
 func (r *Reconciler) isRunning(request reconcile.Request) bool {
 	var a v1alpha1.AutoScaler
-	err := r.Client.Get(context.Background(), request.NamespacedName, &a, client.UnsafeDisableDeepCopy)
+	ctx := context.Background() //nolint:forbidigo // a queue has no context, and the cache does not block
+	err := r.Client.Get(ctx, request.NamespacedName, &a, client.UnsafeDisableDeepCopy)
 	return err == nil && a.Status.LastDecision != nil
 }
 
@@ -52,12 +53,12 @@ func (w *waitingRoom) add(request reconcile.Request, priority int) {
 	w.queue.Add(request)
 }
 
-// run calls admit for each request that gets a slot, until the context is done and the queue is shut down.
-func (w *waitingRoom) run(ctx context.Context, admit func(request reconcile.Request, priority int)) {
+// run calls admit for each request that gets a slot, until stop is closed and the queue is shut down.
+func (w *waitingRoom) run(stop <-chan struct{}, admit func(request reconcile.Request, priority int)) {
 	for {
 		select {
 		case w.slots <- struct{}{}:
-		case <-ctx.Done():
+		case <-stop:
 			return
 		}
 		request, shutdown := w.queue.Get()

@@ -1,7 +1,6 @@
 package controller
 
 import (
-	"context"
 	"slices"
 	"sort"
 	"sync"
@@ -30,10 +29,10 @@ func newLimitedQueue(name string, limiter workqueue.TypedRateLimiter[reconcile.R
 		due:           workqueue.NewTypedWithConfig(workqueue.TypedQueueConfig[reconcile.Request]{Name: name, Queue: order}),
 		order:         order, newcomers: newWaitingRoom(name+"-new", slots),
 	}
-	ctx, cancel := context.WithCancel(context.Background())
-	go q.newcomers.run(ctx, q.addDue)
+	stop := make(chan struct{})
+	go q.newcomers.run(stop, q.addDue)
 	go func() {
-		defer cancel()
+		defer close(stop)
 		defer q.newcomers.queue.ShutDown()
 		defer q.due.ShutDown()
 		for {

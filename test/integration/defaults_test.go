@@ -34,7 +34,8 @@ func TestChangedPlatformDefaults(t *testing.T) {
 		h.setPlatformDefaults(oldDefaults)
 		require.NoError(t, h.apply(h.minimalAutoScaler()))
 		h.setPlatformDefaults(newDefaults)
-		return h, h.get("web")
+		stored := h.get("web")
+		return h, stored
 	}
 
 	for name, change := range map[string]func(*v1alpha1.AutoScaler){
