@@ -57,6 +57,8 @@ func TestUpgrades(t *testing.T) {
 		"FC-26 a rename is taken over by what waits":                    renameWithWait,
 		"FC-26 a rename fails where it may not wait, and loses nothing": renameWithReject,
 		"FC-27 an HPA is replaced by an AutoScaler that waits":          fromHPA,
+		"a rollback brings back the HPA that was replaced":              rollbackToHPA,
+		"a rollback brings back an HPA that was deleted first":          rollbackToDeletedHPA,
 		"FC-27 a paused AutoScaler is replaced by an HPA":               toHPA,
 		"FC-27 an AutoScaler that is not paused is not replaced":        toHPAUnpaused,
 	} {
