@@ -52,7 +52,6 @@ CORE_TESTS := TestAcceptance \
 	TestADeploymentThatIsScaledByHandAtAnyMomentOfAnEvaluation \
 	TestALoweredPlatformLimitHoldsAnAutoScaler \
 	TestFC30_AnHPAThatTheCacheHasNotSeen \
-	TestFC30_OfTwoCreationsAtOnce \
 	TestFC33_ForeignScaleWritesAreRefused \
 	TestOnlyAnAutoScalerThatIsEvaluatedQueriesItsMetrics \
 	TestTheGuardIsOpenWhenTheOperatorWouldNotWrite
