@@ -35,7 +35,7 @@ func simulate(app Application, pods int, load float64) *simulation {
 	return s
 }
 
-func (s *simulation) addPod() *corev1.Pod {
+func (s *simulation) addPod() {
 	s.created++
 	name := fmt.Sprint("web-", s.created)
 	pod := &corev1.Pod{
@@ -44,7 +44,6 @@ func (s *simulation) addPod() *corev1.Pod {
 		Status:     corev1.PodStatus{Phase: corev1.PodPending},
 	}
 	s.pods = append(s.pods, pod)
-	return pod
 }
 
 func (s *simulation) wait(d time.Duration) {
