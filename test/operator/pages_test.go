@@ -312,6 +312,7 @@ func (r *reader) disaster() {
 	isOwned()
 	assert.Greater(r, r.binding().Spec.Epoch, old.Spec.Epoch)
 
+	env.Plugin(r) // a first build takes longer than the wait below
 	user := r.userWith("reader", "get,list,watch *.*")
 	before := r.scaleWrites()
 	r.run("kubectl delete -f config/crd")
