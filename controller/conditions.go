@@ -83,6 +83,13 @@ func (e *evaluation) ready(target, bound, metrics, able *metav1.Condition) metav
 		return *target
 	case e.trace == nil:
 		return awaitingSamples
+	}
+	return e.readyAfterDecision(metrics, able)
+}
+
+// readyAfterDecision is Ready for an AutoScaler that owns the replica count and has decided on it.
+func (e *evaluation) readyAfterDecision(metrics, able *metav1.Condition) metav1.Condition {
+	switch {
 	case wasRejected(e.scaleError):
 		return *able
 	case slices.ContainsFunc(e.samples, needsFix):

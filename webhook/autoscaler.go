@@ -54,7 +54,7 @@ type result struct {
 	errs field.ErrorList
 	// waitWarning is the warning for an AutoScaler that must wait for its target.
 	waitWarning string
-	// warnings of the platform's rules.
+	// warnings are those of the platform's rules, and those about what an update changes.
 	warnings []string
 }
 
@@ -76,6 +76,9 @@ func (v *AutoScalerValidator) ValidateUpdate(ctx context.Context, old, a *v1alph
 		return nil, err
 	}
 	r, err := v.validate(ctx, old, a)
+	if len(r.errs) == 0 && a.Spec.DryRun && v.holds(ctx, old) {
+		r.warnings = append(r.warnings, fmt.Sprintf(warnStopsScaling, old.Spec.TargetRef.Name))
+	}
 	return v.respond(ctx, a, r, err)
 }
 

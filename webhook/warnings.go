@@ -22,8 +22,9 @@ import (
 
 // Warnings about an AutoScaler and the objects that it names.
 const (
-	warnWaits  = "spec.claimPolicy: %s; this AutoScaler waits and takes over when that is gone"
-	warnDryRun = "spec.dryRun: %s; this AutoScaler only recommends"
+	warnWaits        = "spec.claimPolicy: %s; this AutoScaler waits and takes over when that is gone"
+	warnDryRun       = "spec.dryRun: %s; this AutoScaler only recommends"
+	warnStopsScaling = "spec.dryRun: this AutoScaler stops scaling Deployment %q; if it should go on, remove dryRun from the manifest"
 	// Kustomize renames the target only with a nameReference.
 	warnOtherTarget   = "spec.targetRef.name: this AutoScaler scales Deployment %q, and Deployment %q exists too; if Kustomize renames them, it needs config/kustomize/namereference.yaml"
 	warnTargetMissing = "spec.targetRef.name: Deployment %q does not exist in namespace %q yet; the AutoScaler waits for it"
@@ -55,6 +56,12 @@ func (v *AutoScalerValidator) warnings(ctx context.Context, a *v1alpha1.AutoScal
 		warnings = append(warnings, v.targetWarnings(a, d)...)
 	}
 	return slices.Concat(v.metricWarnings(ctx, a), warnings, specWarnings(a, v.Arbiter.Clock.Now()), r.warnings)
+}
+
+// holds reports whether the cache knows an AutoScaler as the owner of its Deployment's replica count.
+func (v *AutoScalerValidator) holds(ctx context.Context, a *v1alpha1.AutoScaler) bool {
+	var b v1alpha1.ScaleBinding
+	return wantsClaim(a) && v.Cached.Get(ctx, targetOf(a), &b) == nil && !b.Free() && b.Spec.OwnerUID == a.UID
 }
 
 func (v *AutoScalerValidator) targetWarnings(a *v1alpha1.AutoScaler, d *appsv1.Deployment) []string {

@@ -32,47 +32,53 @@ const (
 	warnFrozenAboveMax = "%s.maxReplicas: is not reached, because the freeze starts at the same time; use an earlier schedule for it"
 )
 
+type warningList []string
+
+func (l *warningList) addIf(condition bool, format string, args ...any) {
+	if condition {
+		*l = append(*l, fmt.Sprintf(format, args...))
+	}
+}
+
 func specWarnings(a *v1alpha1.AutoScaler, now time.Time) []string {
 	s := &a.Spec
-	var warnings []string
-	warn := func(condition bool, format string, args ...any) {
-		if condition {
-			warnings = append(warnings, fmt.Sprintf(format, args...))
-		}
-	}
+	var warnings warningList
 	if s.PausedUntil != nil {
-		warn(!s.Paused, warnUntilUnpaused)
-		warn(s.Paused && !a.PausedAt(now), warnUntilPassed)
+		warnings.addIf(!s.Paused, warnUntilUnpaused)
+		warnings.addIf(s.Paused && !a.PausedAt(now), warnUntilPassed)
 	}
-	warn(s.PauseReason != "" && !s.Paused, warnReasonUnpaused)
+	warnings.addIf(s.PauseReason != "" && !s.Paused, warnReasonUnpaused)
 	scheduled := slices.ContainsFunc(s.Schedules, func(s v1alpha1.Schedule) bool { return s.MinReplicas != nil || s.MaxReplicas != nil })
-	warn(s.MinReplicas == s.MaxReplicas && !scheduled, warnFixed)
+	warnings.addIf(s.MinReplicas == s.MaxReplicas && !scheduled, warnFixed)
 
 	poll := int32(spec.PollInterval(a).Seconds())
-	behavior := func(path string, b *v1alpha1.Behavior) {
-		if b == nil {
-			return
-		}
-		isShort := func(window *int32) bool { return window != nil && *window > 0 && *window < poll }
-		warn(isShort(b.ScaleUpStabilizationSeconds), warnShortUpWindow, path, poll)
-		warn(isShort(b.ScaleDownStabilizationSeconds), warnShortDownWindow, path, poll)
-		up, err := v1alpha1.ParseShare(b.ToleranceUp)
-		warn(err == nil && up >= 0.5, warnToleranceUp, path, 1+up)
-		down, err := v1alpha1.ParseShare(b.ToleranceDown)
-		warn(err == nil && down == 1, warnToleranceDown, path)
-		hasPolicies := func(r *v1alpha1.ScalingRules) bool { return r != nil && len(r.Policies) > 0 }
-		warn(hasPolicies(b.ScaleUp) && b.ScaleUpMaxStep != nil, warnStepOverridden, path, "scaleUpMaxStep", "scaleUp")
-		warn(hasPolicies(b.ScaleUp) && b.ScaleUpRate != nil, warnStepOverridden, path, "scaleUpRate", "scaleUp")
-		warn(hasPolicies(b.ScaleDown) && b.ScaleDownMaxStep != nil, warnStepOverridden, path, "scaleDownMaxStep", "scaleDown")
-	}
-	behavior("spec.behavior", s.Behavior)
+	warnings = append(warnings, behaviorWarnings("spec.behavior", s.Behavior, poll)...)
 	for i := range s.Metrics {
-		behavior(fmt.Sprintf("spec.metrics[%d].behavior", i), s.Metrics[i].Behavior)
+		warnings = append(warnings, behaviorWarnings(fmt.Sprintf("spec.metrics[%d].behavior", i), s.Metrics[i].Behavior, poll)...)
 	}
-	warn(s.Fallback != nil && s.Fallback.FloorReplicas <= s.MinReplicas, warnFloorUnused, s.MinReplicas)
+	warnings.addIf(s.Fallback != nil && s.Fallback.FloorReplicas <= s.MinReplicas, warnFloorUnused, s.MinReplicas)
 	for i := range s.Schedules {
 		warnings = append(warnings, scheduleWarnings(fmt.Sprintf("spec.schedules[%d]", i), &s.Schedules[i], s)...)
 	}
+	return warnings
+}
+
+func behaviorWarnings(path string, b *v1alpha1.Behavior, poll int32) []string {
+	if b == nil {
+		return nil
+	}
+	var warnings warningList
+	isShort := func(window *int32) bool { return window != nil && *window > 0 && *window < poll }
+	warnings.addIf(isShort(b.ScaleUpStabilizationSeconds), warnShortUpWindow, path, poll)
+	warnings.addIf(isShort(b.ScaleDownStabilizationSeconds), warnShortDownWindow, path, poll)
+	up, err := v1alpha1.ParseShare(b.ToleranceUp)
+	warnings.addIf(err == nil && up >= 0.5, warnToleranceUp, path, 1+up)
+	down, err := v1alpha1.ParseShare(b.ToleranceDown)
+	warnings.addIf(err == nil && down == 1, warnToleranceDown, path)
+	hasPolicies := func(r *v1alpha1.ScalingRules) bool { return r != nil && len(r.Policies) > 0 }
+	warnings.addIf(hasPolicies(b.ScaleUp) && b.ScaleUpMaxStep != nil, warnStepOverridden, path, "scaleUpMaxStep", "scaleUp")
+	warnings.addIf(hasPolicies(b.ScaleUp) && b.ScaleUpRate != nil, warnStepOverridden, path, "scaleUpRate", "scaleUp")
+	warnings.addIf(hasPolicies(b.ScaleDown) && b.ScaleDownMaxStep != nil, warnStepOverridden, path, "scaleDownMaxStep", "scaleDown")
 	return warnings
 }
 

@@ -150,3 +150,21 @@ func TestWhatCannotBeLookedUpIsNotWarnedOf(t *testing.T) {
 	v := validator(t, failing, failing)
 	assert.Empty(t, v.warnings(t.Context(), builders.MakeAutoScaler("ns", "web").DryRun().Obj(), result{}))
 }
+
+func TestDryRunWarning(t *testing.T) {
+	for name, owner := range map[string]string{"warns when the holder becomes a dry run": "web", "is silent for another AutoScaler": "other"} {
+		t.Run(name, func(t *testing.T) {
+			old, dry := stored("web", 60), stored("web", 60)
+			dry.Spec.DryRun = true
+			c := store(t, profile(), deployment(2), old, bindingOf(owner))
+			warnings, err := validator(t, c, c).ValidateUpdate(request(t), old, dry)
+			require.NoError(t, err)
+			if owner != old.Name {
+				assert.Empty(t, warnings)
+				return
+			}
+			require.Len(t, warnings, 1)
+			assert.Contains(t, warnings[0], `stops scaling Deployment "web"`)
+		})
+	}
+}

@@ -59,12 +59,22 @@ func TestAnAverageIsMultipliedOnlyByTheReplicasThatItWasTakenOver(t *testing.T) 
 	average.Spec.Semantics = v1alpha1.SemanticsPerReplicaAverage
 	h.create(average)
 	h.manage(10, builders.MakeAutoScaler(h.namespace, "web").Bounds(1, 100).Metric("load", average.Name, "100"))
+	allReady := func() {
+		d := h.getDeployment()
+		d.Status.Replicas, d.Status.ReadyReplicas = *d.Spec.Replicas, *d.Spec.Replicas
+		require.NoError(t, admin.Status().Update(t.Context(), d))
+	}
+	allReady()
 	h.metrics.Value(150)
 	h.poll()
+	h.next()
+	assert.Equal(t, int32(15), h.replicas(), "the new pods are not ready")
+	allReady()
 	h.poll()
-	assert.Equal(t, int32(15), h.replicas())
+	assert.Equal(t, int32(15), h.replicas(), "the sample is from before they were")
 	h.next()
 	assert.Equal(t, int32(23), h.replicas(), "a new sample")
+	allReady()
 	h.metrics.Warnings("a store is away")
 	h.pollFor(time.Minute)
 	assert.Equal(t, int32(23), h.replicas(), "an unchanged partial value is not a new sample")

@@ -101,6 +101,7 @@ var unreachable = map[string]string{
 	"count by (%s) (count by (%s) (%s) unless on (pod) vector(0))":                         "a query for Prometheus",
 	"spec: a number is out of its range":                                                   bySchema,
 	// Unit tests cover these.
+	"spec.dryRun: this AutoScaler stops scaling Deployment %q; if it should go on, remove dryRun from the manifest":        "only for an update",
 	"AutoScaler %q was created earlier and will scale Deployment %q":                                                       transient,
 	"AutoScaler %q is being created for Deployment %q":                                                                     transient,
 	"the replica count of Deployment %q %s; to take it over, %q needs the verb %q on scalebindings.%s %s in namespace %q":  noPermission,
