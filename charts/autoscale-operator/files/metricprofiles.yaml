@@ -24,8 +24,6 @@ cpu:
   perPod:
     resource: cpu
     relativeToRequest: true
-    # irate spans one scrape interval, and its newer sample can be another interval old.
-    windowSeconds: 60
     query: &cpuPerPod |
       sum by (pod) (
         (
@@ -82,7 +80,6 @@ cpu-cores:
   requireNamespaceMatcher: true
   perPod:
     resource: cpu
-    windowSeconds: 60
     query: *cpuPerPod
   query: |
     sum(
@@ -173,7 +170,6 @@ http-requests:
       pattern: http_[a-z_]+_(total|count)
       default: http_requests_total
   perPod:
-    windowSeconds: 60
     # irate ignores that a series has ended, and the plain selector does not.
     query: |
       sum by (pod) (
