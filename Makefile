@@ -23,6 +23,8 @@ SEED ?= 2026
 # AutoScalers of bench-fleet, and poll intervals of each of its two measurements.
 FLEET ?= 10000
 FLEET_POLLS ?= 12
+# AutoScalers that bench-burst creates at once.
+BURST ?= 10000
 # Workloads of bench-pods, a multiple of 20.
 WORKLOADS ?= 2000
 # A folder with recorded loads for the scoreboard.
@@ -81,7 +83,8 @@ demo: ## Watch a recorded day, and then the operator on a real control plane. DE
 
 .PHONY: build
 build: ## Build the programs into bin/.
-	@$(GO) build -o bin/ ./cmd/manager ./cmd/kubectl-autoscaler
+	@# Kustomize's support for Go plugins would keep the linker from dropping unused code.
+	@$(GO) build -tags=kustomize_disable_go_plugin_support -o bin/ ./cmd/manager ./cmd/kubectl-autoscaler
 
 .PHONY: run
 run: ## Run the operator from source against the cluster, as the chart installs it. VALUES=file is as for helm install.
@@ -202,6 +205,10 @@ bench-attack: ## Measure the decision lag of other namespaces while one floods t
 	@$(GO) test -tags=perf -timeout=30m -count=1 -v -run TestAnAttackByEventsDelaysNobodyElse ./test/perf
 bench-fleet: ## Measure what 10,000 AutoScalers cost, steady and with a tenth on an endpoint that hangs. FLEET=10000, FLEET_POLLS=12.
 	@FLEET=$(FLEET) FLEET_POLLS=$(FLEET_POLLS) $(GO) test -tags=perf -timeout=90m -count=1 -v -run 'TestFleet|TestTheQuantile' ./test/perf
+
+.PHONY: bench-burst
+bench-burst: ## Measure the decision lag of running AutoScalers while many are created at once. BURST=10000.
+	@BURST=$(BURST) $(GO) test -tags=perf -timeout=60m -count=1 -v -run TestBurst ./test/perf
 
 .PHONY: bench-pods
 bench-pods: ## Compare the operator with Kubernetes' HPA controller on 2,000 workloads that scale on CPU. WORKLOADS=2000.
