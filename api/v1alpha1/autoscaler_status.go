@@ -7,14 +7,14 @@ import (
 
 // AutoScalerStatus is the observed state and the last decision.
 type AutoScalerStatus struct {
-	// observedGeneration is the generation of the spec that was evaluated last.
+	// observedGeneration is the most recent generation of the spec that the operator has evaluated.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 	// targetUID is the UID of the Deployment.
 	// +optional
 	TargetUID types.UID `json:"targetUID,omitempty"`
-	// targetReplicas is the Deployment's spec.replicas after the last evaluation
-	// that changed this status.
+	// targetReplicas is the Deployment's spec.replicas as of the last evaluation that changed this
+	// status.
 	// +optional
 	TargetReplicas *int32 `json:"targetReplicas,omitempty"`
 	// readyReplicas is the Deployment's status.readyReplicas.
@@ -24,15 +24,16 @@ type AutoScalerStatus struct {
 	// the replica count stays the same, it is updated at most every 5 minutes.
 	// +optional
 	Load string `json:"load,omitempty"`
-	// recommendedReplicas is what the metrics demand, without any limit. It can be above
-	// maxReplicas.
+	// recommendedReplicas is the number of replicas that the metrics call for, before any limit is
+	// applied. It can exceed maxReplicas.
 	// +optional
 	RecommendedReplicas *int32 `json:"recommendedReplicas,omitempty"`
-	// desiredReplicas is the demand after bounds and stabilization, which is reached in steps.
-	// Without a Deployment it is the count that the next one gets.
+	// desiredReplicas is the recommendation after bounds and stabilization. The replica count moves
+	// toward it in steps. While the Deployment is missing, it is the count that the Deployment gets
+	// when it is recreated.
 	// +optional
 	DesiredReplicas *int32 `json:"desiredReplicas,omitempty"`
-	// appliedReplicas is the last count that this AutoScaler set.
+	// appliedReplicas is the last replica count that this AutoScaler set.
 	// +optional
 	AppliedReplicas *int32 `json:"appliedReplicas,omitempty"`
 	// lastSuccessfulScaleTime is when appliedReplicas was set.
@@ -41,33 +42,36 @@ type AutoScalerStatus struct {
 	// lastScaleDownTime is when this AutoScaler last removed replicas.
 	// +optional
 	LastScaleDownTime *metav1.Time `json:"lastScaleDownTime,omitempty"`
-	// scaleDownPendingSince is since when fewer replicas are needed, while the operator has not
-	// run for a whole scale-down window. So an operator that restarts often still scales down.
+	// scaleDownPendingSince is when the demand fell below the replica count. It is recorded until the
+	// operator has run for a whole scale-down window, so that an operator that restarts often can still
+	// scale down.
 	// +optional
 	ScaleDownPendingSince *metav1.Time `json:"scaleDownPendingSince,omitempty"`
-	// lastDecision has the value after each stage, and the rule that limited it.
+	// lastDecision shows the replica count after each stage of the last decision, and the rule that
+	// limited the result.
 	// +optional
 	LastDecision *DecisionTrace `json:"lastDecision,omitempty"`
-	// contention is the last change of the replica count by another writer. It was undone, and
-	// is shown for 15 minutes.
+	// contention describes the last time that another writer changed the replica count. The operator
+	// reverts such a change and reports it here for 15 minutes.
 	// +optional
 	Contention *Contention `json:"contention,omitempty"`
 	// shadow is the simulated replica count of a dry run.
 	// +optional
 	Shadow *Shadow `json:"shadow,omitempty"`
-	// forecast is the expected load, with spec.forecast.
+	// forecast describes the expected load. It is set only if spec.forecast is enabled.
 	// +optional
 	Forecast *ForecastStatus `json:"forecast,omitempty"`
-	// conditions are Ready, Bound, TargetAvailable, MetricsAvailable, AbleToScale and
-	// ScalingLimited; ScalingEffective with a metric of pods or an average; and ForecastUseful
-	// with a forecast. docs/conditions.md explains their reasons.
+	// conditions describe the state of the AutoScaler. Ready, Bound, TargetAvailable, MetricsAvailable,
+	// AbleToScale and ScalingLimited are always present. ScalingEffective is present with a per-pod
+	// metric or an average, and ForecastUseful with a forecast. See docs/conditions.md for their
+	// reasons.
 	// +listType=map
 	// +listMapKey=type
 	// +optional
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 }
 
-// Contention is a change of a held replica count by another writer.
+// Contention describes a change that another writer made to a held replica count.
 type Contention struct {
 	// manager is the field manager of the other writer, if known.
 	// +kubebuilder:validation:MaxLength=1024
@@ -76,13 +80,13 @@ type Contention struct {
 	From int32 `json:"from"`
 	// to is the count after the change.
 	To int32 `json:"to"`
-	// changes is the number of changes in a row, each within 15 s after the last one was
-	// undone.
+	// changes is the number of consecutive changes, each made within 15 seconds after the previous one
+	// was reverted.
 	Changes int32 `json:"changes"`
-	// time of the last change.
+	// time is when the last change was made.
 	Time metav1.Time `json:"time"`
-	// retryTime is when the operator undoes the change: at once, or up to 15 seconds later if the
-	// other writer repeats it.
+	// retryTime is when the operator reverts the change: immediately, or up to 15 seconds later if the
+	// other writer keeps repeating it.
 	RetryTime metav1.Time `json:"retryTime"`
 }
 
@@ -90,102 +94,102 @@ type Contention struct {
 type Shadow struct {
 	// targetUID is the UID of the Deployment.
 	TargetUID types.UID `json:"targetUID"`
-	// replicas that the Deployment would have.
+	// replicas is the replica count that the Deployment would have.
 	Replicas int32 `json:"replicas"`
 	// divergence is replicas minus targetReplicas.
 	Divergence int32 `json:"divergence"`
-	// time of the last change of replicas.
+	// time is when replicas last changed.
 	Time metav1.Time `json:"time"`
 }
 
 // DecisionTrace explains one decision.
 type DecisionTrace struct {
-	// time of the decision.
+	// time is when the decision was made.
 	Time metav1.Time `json:"time"`
 	// current is spec.replicas before the decision, or the simulated count of a dry run.
 	Current int32 `json:"current"`
-	// minReplicas in force, schedules included.
+	// minReplicas is the effective minimum, taking schedules into account.
 	// +optional
 	MinReplicas int32 `json:"minReplicas"`
-	// maxReplicas in force, schedules included.
+	// maxReplicas is the effective maximum, taking schedules into account.
 	// +optional
 	MaxReplicas int32 `json:"maxReplicas"`
-	// schedules in force, by name, in the order of the spec.
+	// schedules are the names of the active schedules, in the order of the spec.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=20
 	// +optional
 	Schedules []string `json:"schedules,omitempty"`
-	// freeze in force: ScaleDown, All or empty.
+	// freeze is the active freeze: ScaleDown, All or empty.
 	// +optional
 	Freeze string `json:"freeze,omitempty"`
-	// result is the decided count.
+	// result is the replica count that was decided.
 	Result int32 `json:"result"`
-	// rule because of which the result is not the recommendation, if any.
+	// rule is the rule that limited the result. It is empty if the result equals the recommendation.
 	// +optional
 	Rule string `json:"rule,omitempty"`
-	// metrics in the order of the spec.
+	// metrics has one entry for each metric, in the order of the spec.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=10
 	Metrics []MetricTrace `json:"metrics,omitempty"`
 }
 
-// MetricTrace has the value of a metric after each stage.
+// MetricTrace shows the replica count that one metric calls for after each stage.
 type MetricTrace struct {
-	// name of the metric.
+	// name is the name of the metric.
 	Name string `json:"name"`
-	// validity of its sample: Valid, ScaleUpOnly or Invalid.
+	// validity is the validity of the metric's sample: Valid, ScaleUpOnly or Invalid.
 	Validity string `json:"validity"`
-	// reason for a validity other than Valid.
+	// reason explains a validity other than Valid.
 	// +optional
 	Reason string `json:"reason,omitempty"`
 	// value is the load per replica, for example "57%" or "120m". It is empty if the sample is invalid.
 	// +optional
 	Value string `json:"value,omitempty"`
-	// target is what value is compared with.
+	// target is the load per replica that value is compared with.
 	// +optional
 	Target string `json:"target,omitempty"`
 	// sampleTime is when the sample arrived.
 	// +optional
 	SampleTime *metav1.Time `json:"sampleTime,omitempty"`
-	// pods tells which pods were measured, for a metric that has a value per pod.
+	// pods reports which pods were measured. It is set only for a per-pod metric.
 	// +optional
 	Pods *PodsTrace `json:"pods,omitempty"`
-	// raw is the number of replicas that the sample needs.
+	// raw is the number of replicas that the sample calls for.
 	Raw int32 `json:"raw"`
-	// tolerated is raw, or current if that is within the tolerance.
+	// tolerated is the current replica count if the demand is within the tolerance, and raw otherwise.
 	// +optional
 	Tolerated int32 `json:"tolerated"`
-	// bounded is tolerated, limited to minReplicas and maxReplicas.
+	// bounded is the tolerated count, limited to the range from minReplicas to maxReplicas.
 	Bounded int32 `json:"bounded"`
-	// stabilized is bounded after the stabilization windows.
+	// stabilized is the bounded count after the stabilization windows are applied.
 	Stabilized int32 `json:"stabilized"`
-	// limited is stabilized after the steps and the minimum interval.
+	// limited is the stabilized count after the step limits and the minimum interval are applied.
 	Limited int32 `json:"limited"`
-	// forecast is the floor that a forecast sets. The other values are as without it.
+	// forecast is the floor that the forecast sets. The other values do not include the forecast.
 	// +optional
 	Forecast int32 `json:"forecast,omitempty"`
-	// rule that changed the value last.
+	// rule is the last rule that changed the count.
 	// +optional
 	Rule string `json:"rule,omitempty"`
 }
 
-// PodsTrace tells which pods a metric was measured on.
+// PodsTrace reports which pods a metric was measured on.
 type PodsTrace struct {
-	// measured is the number of pods whose usage counted.
+	// measured is the number of pods whose usage was counted.
 	Measured int32 `json:"measured"`
-	// skipped are the other pods, by reason.
+	// skipped lists the other pods, grouped by reason.
 	// +listType=atomic
 	// +optional
 	Skipped []SkippedPods `json:"skipped,omitempty"`
 }
 
-// SkippedPods are pods whose usage did not count for the same reason.
+// SkippedPods is a group of pods whose usage was not counted, all for the same reason.
 type SkippedPods struct {
 	// reason is Terminating, Pending, NeverReady, NoContainer, NoRequest, NoSample, StaleSample or WarmingUp.
 	Reason string `json:"reason"`
-	// count is the number of these pods.
+	// count is the number of pods in the group.
 	Count int32 `json:"count"`
-	// names are those of the first three.
+	// names are the names of the first three pods.
 	// +listType=atomic
 	// +optional
 	Names []string `json:"names,omitempty"`

@@ -23,7 +23,7 @@ const (
 // MaxReplicasCeiling is the schema's maximum for maxReplicas. The operator's configuration has a lower one.
 const MaxReplicasCeiling = 100000
 
-// AutoScaler scales a Deployment of its namespace by CPU, memory or other metrics, and by schedules.
+// AutoScaler scales a Deployment in its namespace based on CPU, memory, other metrics or schedules.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -78,58 +78,58 @@ type AutoScalerSpec struct {
 	// +required
 	TargetRef TargetReference `json:"targetRef"`
 
-	// minReplicas is the lowest replica count, at least 1. A Deployment that is scaled to 0
-	// by hand stays at 0.
+	// minReplicas is the lower limit for the replica count, at least 1. A Deployment that is scaled to
+	// 0 manually stays at 0.
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=100000
 	// +kubebuilder:default=1
 	// +optional
 	MinReplicas int32 `json:"minReplicas"`
 
-	// maxReplicas is the highest replica count. The operator's configuration limits it
-	// (default: 1000).
+	// maxReplicas is the upper limit for the replica count. It cannot exceed the limit in the
+	// operator's configuration, which is 1000 by default.
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=100000
 	// +required
 	MaxReplicas int32 `json:"maxReplicas"`
 
-	// pollIntervalSeconds is the time between two evaluations, 5 to 3600. Default: the
-	// platform's, or 15.
+	// pollIntervalSeconds is the time between evaluations, 5 to 3600. Defaults to the platform's
+	// setting, or 15.
 	// +kubebuilder:validation:Minimum=5
 	// +kubebuilder:validation:Maximum=3600
 	// +optional
 	PollIntervalSeconds int32 `json:"pollIntervalSeconds,omitempty"`
 
-	// paused stops all changes of the replica count, so that you can scale by hand. The
+	// paused stops the AutoScaler from changing the replica count, so that you can scale manually. The
 	// AutoScaler keeps its claim and still computes recommendations.
 	// +optional
 	Paused bool `json:"paused,omitempty"`
 
-	// pausedUntil ends the pause at this time, as "2026-11-27T06:00:00Z". Without it the
+	// pausedUntil is when the pause ends, for example "2026-11-27T06:00:00Z". If it is not set, the
 	// pause lasts until paused is unset.
 	// +kubebuilder:validation:Pattern=`^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]{1,9})?(Z|[+-][0-9]{2}:[0-9]{2})$`
 	// +kubebuilder:validation:Type=string
 	// +optional
 	PausedUntil *metav1.Time `json:"pausedUntil,omitempty"`
 
-	// pauseReason is shown in the conditions during the pause; at most 256 characters.
+	// pauseReason is a note of at most 256 characters that the conditions show during the pause.
 	// +kubebuilder:validation:MaxLength=256
 	// +optional
 	PauseReason string `json:"pauseReason,omitempty"`
 
-	// dryRun only computes recommendations. It is allowed while another autoscaler scales the
-	// Deployment. status.shadow is the replica count that the Deployment would have.
+	// dryRun makes the AutoScaler compute recommendations without scaling. A dry run can run alongside
+	// another autoscaler. status.shadow shows the replica count that the Deployment would have.
 	// +optional
 	DryRun bool `json:"dryRun,omitempty"`
 
-	// claimPolicy applies if another AutoScaler, an HPA or another replica manager scales the
-	// Deployment. Reject: this AutoScaler is refused. Wait: it is created, and takes over when
-	// the other one is deleted. Default: the platform's, or Reject.
+	// claimPolicy determines what happens if another AutoScaler, an HPA or another replica manager
+	// already scales the Deployment. With Reject, this AutoScaler is rejected. With Wait, it is created
+	// and takes over when the other one is deleted. Defaults to the platform's setting, or Reject.
 	// +optional
 	ClaimPolicy ClaimPolicy `json:"claimPolicy,omitempty"`
 
-	// metrics to scale by. The highest recommendation is used. Without metrics, the replica count
-	// is the minimum that the schedules set.
+	// metrics are the metrics to scale on. The highest recommendation is used. Without metrics, the
+	// replica count follows the minimum that the schedules set.
 	// +kubebuilder:validation:MaxItems=10
 	// +listType=map
 	// +listMapKey=name
@@ -137,30 +137,30 @@ type AutoScalerSpec struct {
 	Metrics []MetricSpec `json:"metrics,omitempty"`
 
 	// podWarmupSeconds is how long a pod may take to start, 0 to 3600. During that time its usage
-	// counts only while it is Ready, and only from samples taken after it became Ready. Default: 300.
+	// counts only while it is Ready, and only in samples taken after it became Ready. Defaults to 300.
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=3600
 	// +optional
 	PodWarmupSeconds *int32 `json:"podWarmupSeconds,omitempty"`
 
-	// behavior limits how fast the replica count changes. A metric can have its own.
+	// behavior limits how fast the replica count changes. A metric can override it with its own.
 	// +optional
 	Behavior *Behavior `json:"behavior,omitempty"`
 
-	// fallback raises the replica count if no metric has been usable for a long time. Without
-	// it the count stays, but not below minReplicas.
+	// fallback raises the replica count if no metric has been usable for a long time. Without a
+	// fallback, the count is held, and is raised only if it is below minReplicas.
 	// +optional
 	Fallback *Fallback `json:"fallback,omitempty"`
 
-	// schedules change minReplicas and maxReplicas, or freeze the replica count, at given
-	// times. At most 20.
+	// schedules change minReplicas and maxReplicas, or freeze the replica count, at set times. At most
+	// 20 are allowed.
 	// +kubebuilder:validation:MaxItems=20
 	// +listType=map
 	// +listMapKey=name
 	// +optional
 	Schedules []Schedule `json:"schedules,omitempty"`
 
-	// forecast adds replicas before the load grows, if it has a daily pattern.
+	// forecast adds replicas ahead of a rise in load, if the load has a daily pattern.
 	// +optional
 	Forecast *Forecast `json:"forecast,omitempty"`
 }
@@ -170,34 +170,35 @@ func (a *AutoScaler) PausedAt(now time.Time) bool {
 	return a.Spec.Paused && (a.Spec.PausedUntil == nil || now.Before(a.Spec.PausedUntil.Time))
 }
 
-// ClaimPolicy applies if something else scales the Deployment.
+// ClaimPolicy determines what happens if something else already scales the Deployment.
 //
 // +kubebuilder:validation:Enum=Reject;Wait
 type ClaimPolicy string
 
 // Claim policies.
 const (
-	// ClaimReject refuses the AutoScaler at admission.
+	// ClaimReject rejects the AutoScaler at admission.
 	ClaimReject ClaimPolicy = "Reject"
-	// ClaimWait admits it, and it takes over later.
+	// ClaimWait admits the AutoScaler, which takes over later.
 	ClaimWait ClaimPolicy = "Wait"
 )
 
-// TargetReference names a Deployment of the AutoScaler's namespace.
+// TargetReference identifies a Deployment in the AutoScaler's namespace.
 type TargetReference struct {
-	// name of the Deployment.
+	// name is the name of the Deployment.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
 	// +required
 	Name string `json:"name"`
 
-	// apiVersion may be given as in an HPA's scaleTargetRef.
+	// apiVersion is optional, and is accepted so that you can copy an HPA's scaleTargetRef.
 	// +kubebuilder:validation:Enum=apps/v1
 	// +optional
 	APIVersion string `json:"apiVersion,omitempty"`
 
-	// kind may be given as in an HPA's scaleTargetRef. Only Deployments can be scaled.
+	// kind is optional, and is accepted so that you can copy an HPA's scaleTargetRef. Only Deployments
+	// can be scaled.
 	// +kubebuilder:validation:Enum=Deployment
 	// +optional
 	Kind string `json:"kind,omitempty"`

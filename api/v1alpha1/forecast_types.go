@@ -2,7 +2,7 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// ForecastMode is what a forecast does.
+// ForecastMode determines whether a forecast is computed and whether it affects scaling.
 //
 // +kubebuilder:validation:Enum=Off;Observe;Scale
 type ForecastMode string
@@ -14,34 +14,38 @@ const (
 	ForecastScale   ForecastMode = "Scale"
 )
 
-// Forecast adds replicas before the load grows. It never removes any.
+// Forecast adds replicas ahead of a rise in load. It never removes replicas.
 type Forecast struct {
-	// mode is Observe, Scale or "Off", which needs its quotes. Observe shows in status.forecast how many
-	// replicas the forecast asks for. Scale also adds them, within maxReplicas and the steps.
+	// mode is Observe, Scale or "Off", which must be quoted in YAML. Observe reports in status.forecast
+	// how many replicas the forecast calls for. Scale also adds them, within maxReplicas and the step
+	// limits.
 	// +required
 	Mode ForecastMode `json:"mode"`
-	// timeZone is the IANA name of the time zone of your users, such as "Europe/Berlin", for days on
-	// which its clocks are changed. Default: UTC.
+	// timeZone is the IANA name of your users' time zone, for example "Europe/Berlin". It matters only
+	// around daylight saving changes. Defaults to UTC.
 	// +kubebuilder:validation:MaxLength=64
 	// +optional
 	TimeZone string `json:"timeZone,omitempty"`
 }
 
-// ForecastStatus is the expected load.
+// ForecastStatus describes the expected load.
 type ForecastStatus struct {
-	// replicas are needed when new pods are ready; 0 if those for the current load are enough.
+	// replicas is the number of replicas expected to be needed by the time new pods are ready. It is 0
+	// if the replicas for the current load are enough.
 	Replicas int32 `json:"replicas"`
-	// reason is the growth of the load on the last days.
+	// reason describes how the load grew at this time on previous days.
 	// +optional
 	Reason string `json:"reason,omitempty"`
-	// lookaheadSeconds is how long new pods took to be ready, plus the delay of the metric.
+	// lookaheadSeconds is how far the forecast looks ahead: the time that new pods took to become
+	// ready, plus the delay of the metric.
 	LookaheadSeconds int32 `json:"lookaheadSeconds"`
-	// days is how many of the last 7 days the forecast is made of; 0 without a daily pattern, and if
-	// fewer than 3 are known.
+	// days is how many of the last 7 days the forecast is based on. It is 0 if the load has no daily
+	// pattern or fewer than 3 days are known.
 	Days int32 `json:"days"`
-	// errorPercent is the share of the forecast replicas that were not needed, averaged over about a day.
+	// errorPercent is the percentage of the replicas added by the forecast that were not needed,
+	// averaged over about a day.
 	ErrorPercent int32 `json:"errorPercent"`
-	// unneededSince is the time since which errorPercent has been above 80.
+	// unneededSince is when errorPercent rose above 80.
 	// +optional
 	UnneededSince *metav1.Time `json:"unneededSince,omitempty"`
 }

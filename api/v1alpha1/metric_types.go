@@ -23,27 +23,28 @@ const (
 	MetricTypeExternal MetricType = "External"
 )
 
-// MetricSpec is a metric to scale by: a MetricProfile with a target, or an entry of a
-// HorizontalPodAutoscaler's metrics with a name added.
+// MetricSpec is a metric to scale on. It is either a MetricProfile with a target, or an entry from
+// a HorizontalPodAutoscaler's metrics with a name added.
 //
 // +kubebuilder:validation:XValidation:rule="[has(self.metricProfileRef), has(self.resource), has(self.containerResource), has(self.pods), has(self.object), has(self.external)].exists_one(set, set)",message="set exactly one source: metricProfileRef, resource, containerResource, pods, object or external"
 // +kubebuilder:validation:XValidation:rule="!has(self.type) || self.type == (has(self.resource) ? 'Resource' : has(self.containerResource) ? 'ContainerResource' : has(self.pods) ? 'Pods' : has(self.object) ? 'Object' : has(self.external) ? 'External' : 'Prometheus')",message="does not match the source that is set; correct it, or leave it out",fieldPath=".type"
 // +kubebuilder:validation:XValidation:rule="has(self.metricProfileRef) == has(self.targetPerReplica)",message="is required with metricProfileRef, and allowed only there; the other sources have their own target",fieldPath=".targetPerReplica"
 // +kubebuilder:validation:XValidation:rule="has(self.metricProfileRef) || !has(self.parameters)",message="are for a metric with metricProfileRef; leave them out",fieldPath=".parameters"
 type MetricSpec struct {
-	// name of the metric, unique in this AutoScaler.
+	// name identifies the metric. It must be unique within the AutoScaler.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	// +required
 	Name string `json:"name"`
 
-	// type of the source. By default it follows from the field that is set.
+	// type is the type of the metric source. By default it is inferred from the source field that is
+	// set.
 	// +optional
 	Type MetricType `json:"type,omitempty"`
 
-	// metricProfileRef is the name of the MetricProfile with the query. It must allow this
-	// namespace.
+	// metricProfileRef is the name of the MetricProfile that defines the query. The profile must allow
+	// this namespace.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
@@ -68,11 +69,12 @@ type MetricSpec struct {
 	// +optional
 	ContainerResource *ContainerResourceMetricSource `json:"containerResource,omitempty"`
 
-	// pods is a metric of each pod from the custom metrics API, which the platform must enable.
+	// pods is a per-pod metric from the custom metrics API, which the platform must enable.
 	// +optional
 	Pods *PodsMetricSource `json:"pods,omitempty"`
 
-	// object is a metric of one object from the custom metrics API, which the platform must enable.
+	// object is a metric that describes one object. It comes from the custom metrics API, which the
+	// platform must enable.
 	// +optional
 	Object *ObjectMetricSource `json:"object,omitempty"`
 
@@ -80,22 +82,22 @@ type MetricSpec struct {
 	// +optional
 	External *ExternalMetricSource `json:"external,omitempty"`
 
-	// maxAgeSeconds is the age up to which a sample can scale down, 1 to 3600, but at least
-	// until the next one is due. For a MetricProfile it is the age of the query's result; the
-	// profile's freshness checks the age of the scraped data. Default: 60.
+	// maxAgeSeconds is the maximum age of a sample that can cause a scale-down, 1 to 3600. A sample
+	// always counts at least until the next one is due. For a MetricProfile, this is the age of the
+	// query's result; the profile's freshness checks the age of the scraped data. Defaults to 60.
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=3600
 	// +optional
 	MaxAgeSeconds int32 `json:"maxAgeSeconds,omitempty"`
 
-	// parameters are values for the parameters of the profile's query. At most 16, with 1 to
-	// 253 characters each.
+	// parameters supplies values for the parameters of the profile's query. At most 16 are allowed,
+	// each with 1 to 253 characters.
 	// +kubebuilder:validation:MaxProperties=16
 	// +kubebuilder:validation:XValidation:rule="self.all(k, size(k) <= 63 && size(self[k]) >= 1 && size(self[k]) <= 253)",message="a name has at most 63 characters, and a value 1 to 253"
 	// +optional
 	Parameters map[string]string `json:"parameters,omitempty"`
 
-	// behavior replaces the whole spec.behavior for this metric.
+	// behavior replaces all of spec.behavior for this metric.
 	// +optional
 	Behavior *Behavior `json:"behavior,omitempty"`
 }
@@ -149,10 +151,10 @@ const (
 //
 // +kubebuilder:validation:XValidation:rule="self.target.type != 'Value'",message="must be Utilization or AverageValue for a resource",fieldPath=".target.type"
 type ResourceMetricSource struct {
-	// name of the resource.
+	// name is the name of the resource.
 	// +required
 	Name ResourceName `json:"name"`
-	// target is a Utilization or an AverageValue.
+	// target is the target value. Its type must be Utilization or AverageValue.
 	// +required
 	Target MetricTarget `json:"target"`
 }
@@ -161,14 +163,14 @@ type ResourceMetricSource struct {
 //
 // +kubebuilder:validation:XValidation:rule="self.target.type != 'Value'",message="must be Utilization or AverageValue for a resource",fieldPath=".target.type"
 type ContainerResourceMetricSource struct {
-	// name of the resource.
+	// name is the name of the resource.
 	// +required
 	Name ResourceName `json:"name"`
 	// container is the name of a container or a native sidecar.
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$`
 	// +required
 	Container string `json:"container"`
-	// target is a Utilization or an AverageValue.
+	// target is the target value. Its type must be Utilization or AverageValue.
 	// +required
 	Target MetricTarget `json:"target"`
 }
@@ -177,10 +179,10 @@ type ContainerResourceMetricSource struct {
 //
 // +kubebuilder:validation:XValidation:rule="self.target.type == 'AverageValue'",message="must be AverageValue for a metric of pods",fieldPath=".target.type"
 type PodsMetricSource struct {
-	// metric is the name and the selector of the metric.
+	// metric identifies the metric by name and selector.
 	// +required
 	Metric MetricIdentifier `json:"metric"`
-	// target is an AverageValue.
+	// target is the target value. Its type must be AverageValue.
 	// +required
 	Target MetricTarget `json:"target"`
 }
@@ -192,10 +194,10 @@ type ObjectMetricSource struct {
 	// describedObject is an object in the AutoScaler's namespace.
 	// +required
 	DescribedObject ObjectReference `json:"describedObject"`
-	// metric is the name and the selector of the metric.
+	// metric identifies the metric by name and selector.
 	// +required
 	Metric MetricIdentifier `json:"metric"`
-	// target is a Value or an AverageValue.
+	// target is the target value. Its type must be Value or AverageValue.
 	// +required
 	Target MetricTarget `json:"target"`
 }
@@ -205,25 +207,26 @@ type ObjectMetricSource struct {
 //
 // +kubebuilder:validation:XValidation:rule="self.target.type != 'Utilization'",message="must be Value or AverageValue, because only resources have requests",fieldPath=".target.type"
 type ExternalMetricSource struct {
-	// metric is the name and the selector of the metric.
+	// metric identifies the metric by name and selector.
 	// +required
 	Metric MetricIdentifier `json:"metric"`
-	// target is a Value or an AverageValue.
+	// target is the target value. Its type must be Value or AverageValue.
 	// +required
 	Target MetricTarget `json:"target"`
 }
 
 // ObjectReference names an object in the AutoScaler's namespace.
 type ObjectReference struct {
-	// apiVersion of the object.
+	// apiVersion is the API version of the object.
 	// +kubebuilder:validation:MaxLength=317
 	// +optional
 	APIVersion string `json:"apiVersion,omitempty"`
-	// kind of the object. A Namespace is always the AutoScaler's own.
+	// kind is the kind of the object. The kind Namespace always refers to the AutoScaler's own
+	// namespace.
 	// +kubebuilder:validation:MaxLength=63
 	// +required
 	Kind string `json:"kind"`
-	// name of the object.
+	// name is the name of the object.
 	// +kubebuilder:validation:MaxLength=253
 	// +required
 	Name string `json:"name"`
@@ -231,11 +234,11 @@ type ObjectReference struct {
 
 // MetricIdentifier names a metric of the custom or the external metrics API.
 type MetricIdentifier struct {
-	// name of the metric.
+	// name is the name of the metric.
 	// +kubebuilder:validation:MaxLength=512
 	// +required
 	Name string `json:"name"`
-	// selector narrows the metric down by its labels.
+	// selector selects the metric's series by label.
 	// +optional
 	Selector *metav1.LabelSelector `json:"selector,omitempty"`
 }
@@ -275,7 +278,7 @@ type MetricTarget struct {
 }
 
 // Quantity is a number above 0 with an optional suffix, for example 100, "0.5", 100m, 1k or 512Mi.
-// Unlike a Kubernetes quantity it has no exponent.
+// Unlike a Kubernetes quantity, it cannot have an exponent.
 //
 // +kubebuilder:validation:Type=""
 // +kubebuilder:validation:XIntOrString

@@ -61,34 +61,34 @@ const (
 	SemanticsTotal MetricSemantics = "Total"
 	// SemanticsPerReplicaAverage is the average load V of n replicas: N = ceil(n * V / t).
 	SemanticsPerReplicaAverage MetricSemantics = "PerReplicaAverage"
-	// SemanticsBacklog is the number Q of waiting items. Lambda arrive per second, and the
-	// backlog is cleared in T seconds: N = ceil((lambda + Q / T) / t).
+	// SemanticsBacklog is the number Q of waiting items. If lambda items arrive per second and the
+	// backlog should be cleared in T seconds, N = ceil((lambda + Q / T) / t).
 	SemanticsBacklog MetricSemantics = "Backlog"
 )
 
-// SeriesMode is how the series of a result belong to Deployments.
+// SeriesMode determines how the series in a result map to Deployments.
 //
 // +kubebuilder:validation:Enum=Single;PerTarget
 type SeriesMode string
 
 // Series modes.
 const (
-	// SeriesSingle: there is one query for each Deployment, with one series.
+	// SeriesSingle sends one query for each Deployment, which returns one series.
 	SeriesSingle SeriesMode = "Single"
-	// SeriesPerTarget: there is one query for all Deployments, with a series for each.
+	// SeriesPerTarget sends one query for all Deployments, which returns a series for each.
 	SeriesPerTarget SeriesMode = "PerTarget"
 )
 
-// EmptyMode is what a result without series means.
+// EmptyMode determines how an empty result is interpreted.
 //
 // +kubebuilder:validation:Enum=Invalid;Zero
 type EmptyMode string
 
 // Meanings of an empty result.
 const (
-	// EmptyInvalid: the load is unknown.
+	// EmptyInvalid means that the load is unknown.
 	EmptyInvalid EmptyMode = "Invalid"
-	// EmptyZero: there is no load.
+	// EmptyZero means that there is no load.
 	EmptyZero EmptyMode = "Zero"
 )
 
@@ -103,10 +103,10 @@ type LabelName string
 //
 // +kubebuilder:validation:XValidation:rule="(has(self.__namespace__) ? self.__namespace__ : 'namespace') != (has(self.target) ? self.target : 'deployment')",message="namespace and target must be different labels"
 type SeriesLabels struct {
-	// namespace is the label with the namespace. Default: namespace.
+	// namespace is the label that holds the namespace. Defaults to "namespace".
 	// +optional
 	Namespace LabelName `json:"namespace,omitempty"`
-	// target is the label with the name of the Deployment. Default: deployment.
+	// target is the label that holds the name of the Deployment. Defaults to "deployment".
 	// +optional
 	Target LabelName `json:"target,omitempty"`
 }
@@ -117,56 +117,56 @@ type SeriesLabels struct {
 // +kubebuilder:validation:MaxLength=253
 type ParameterValue string
 
-// ProfileParameter is a placeholder in the query for which each AutoScaler has a value.
+// ProfileParameter is a placeholder in the query for which each AutoScaler supplies a value.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.values) != has(self.pattern)",message="set exactly one of values and pattern"
 // +kubebuilder:validation:XValidation:rule="!has(self.values) || !has(self.default) || self.default in self.values",message="must be one of values",fieldPath=".default"
 type ProfileParameter struct {
-	// name of the placeholder, as queue_name for $queue_name in the query.
+	// name is the name of the placeholder, for example queue_name for $queue_name in the query.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z][a-z0-9_]*$`
 	// +kubebuilder:validation:XValidation:rule="self != 'namespace' && self != 'target'",message="$namespace and $target are set by the operator; choose another name"
 	// +required
 	Name string `json:"name"`
-	// values are the allowed values, 1 to 64.
+	// values lists the allowed values, 1 to 64 of them.
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=64
 	// +listType=set
 	// +optional
 	Values []ParameterValue `json:"values,omitempty"`
-	// pattern is an RE2 regular expression that the whole value must match, of at most 256
-	// characters.
+	// pattern is an RE2 regular expression of at most 256 characters. The whole value must match it.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=256
 	// +optional
 	Pattern string `json:"pattern,omitempty"`
-	// default value. Without it each AutoScaler must have a value.
+	// default is the value for AutoScalers that do not supply one. Without a default, the parameter is
+	// required.
 	// +optional
 	Default ParameterValue `json:"default,omitempty"`
 }
 
-// Freshness is a check whether the data behind a metric is up to date. It has either maxAgeSeconds or
+// Freshness checks that the data behind a metric is up to date. Set either maxAgeSeconds or
 // minHealthyShare.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.maxAgeSeconds) != has(self.minHealthyShare)",message="set exactly one bound: maxAgeSeconds where the query gives an age in seconds, minHealthyShare where it gives the share of healthy targets"
 type Freshness struct {
-	// query is a PromQL expression for the age of the data, as
-	// max(time() - timestamp(requests_total{namespace=$namespace})), or for the share of healthy
-	// targets, as avg(up{namespace=$namespace}). It has the placeholders and the series of the
-	// profile's query. Without a result the metric can only scale up.
+	// query is a PromQL expression that returns the age of the data, for example max(time() -
+	// timestamp(requests_total{namespace=$namespace})), or the fraction of healthy targets, for example
+	// avg(up{namespace=$namespace}). It uses the same placeholders and series mode as the profile's
+	// query. If it returns no result, the metric can only scale up.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=4096
 	// +required
 	Query string `json:"query"`
-	// maxAgeSeconds is the maximum of the query's result, 1 to 86400. Above it the metric can
+	// maxAgeSeconds is the highest acceptable result of the query, 1 to 86400. Above it, the metric can
 	// only scale up.
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=86400
 	// +optional
 	MaxAgeSeconds *int32 `json:"maxAgeSeconds,omitempty"`
-	// minHealthyShare is the minimum of the query's result, a decimal string from 0 to 1, as
-	// "0.8". Below it the metric can only scale up.
+	// minHealthyShare is the lowest acceptable result of the query, a decimal string from 0 to 1, for
+	// example "0.8". Below it, the metric can only scale up.
 	// +kubebuilder:validation:MaxLength=8
 	// +kubebuilder:validation:Pattern=`^(0(\.[0-9]{1,6})?|1(\.0{1,6})?|(0|[1-9][0-9]{0,2}|1000)m)$`
 	// +kubebuilder:validation:XValidation:rule="self.matches('^(0([.][0-9]{1,6})?|1([.]0{1,6})?|(0|[1-9][0-9]{0,2}|1000)m)$')",message="must be a share from 0 to 1 with at most 6 digits after the point, as \"0.1\"; a trailing m divides by 1000, so \"100m\" is 0.1"
@@ -174,29 +174,30 @@ type Freshness struct {
 	MinHealthyShare string `json:"minHealthyShare,omitempty"`
 }
 
-// PerPodQuery is the load of each pod. The operator joins it with the Deployment's pods, so it knows
-// without delay which of them are starting or ending, and what they request.
+// PerPodQuery measures the load of each pod. The operator joins the result with the Deployment's
+// pods, so it knows immediately which pods are starting or terminating, and what they request.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.relativeToRequest) || !self.relativeToRequest || has(self.resource)",message="relativeToRequest needs the resource whose request it is relative to: cpu or memory",fieldPath=".resource"
 type PerPodQuery struct {
-	// query is a PromQL expression with one series per pod. It has the placeholders of the
-	// profile's query, and may return other pods of the namespace too. If it uses only $namespace,
-	// it is sent once for all AutoScalers of a namespace.
+	// query is a PromQL expression that returns one series per pod. It uses the same placeholders as
+	// the profile's query, and may also return other pods in the namespace. If it uses only $namespace,
+	// all AutoScalers in a namespace share one query.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=4096
 	// +required
 	Query string `json:"query"`
-	// podLabel is the label with the name of the pod. Default: pod.
+	// podLabel is the label that holds the name of the pod. Defaults to "pod".
 	// +optional
 	PodLabel LabelName `json:"podLabel,omitempty"`
-	// resource is set if the query measures CPU in cores or memory in bytes.
+	// resource is the resource that the query measures. Set it if the query returns CPU in cores or
+	// memory in bytes.
 	// +optional
 	Resource ResourceName `json:"resource,omitempty"`
-	// relativeToRequest makes targetPerReplica a percentage of what a pod requests of the resource.
+	// relativeToRequest makes targetPerReplica a percentage of the pod's request for the resource.
 	// +optional
 	RelativeToRequest bool `json:"relativeToRequest,omitempty"`
-	// windowSeconds is how far back the data behind a value reaches, 1 to 3600. A starting pod counts
-	// once it has been Ready for this long. Default: 30.
+	// windowSeconds is the time span that each value covers, 1 to 3600. A starting pod counts once it
+	// has been Ready for this long. Defaults to 30.
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=3600
 	// +optional
@@ -224,76 +225,77 @@ type MetricProfileSpec struct {
 	// +required
 	Endpoint string `json:"endpoint"`
 
-	// query is a PromQL expression with one number as its result. $namespace and $target are
-	// replaced by the AutoScaler's namespace and Deployment, and $name by the parameter of
-	// that name, each as a quoted string: write namespace=$namespace, without quotes. With
-	// series PerTarget it has no placeholders, and a number for each Deployment.
+	// query is a PromQL expression that returns one number. $namespace and $target are replaced with
+	// the AutoScaler's namespace and Deployment, and $name with the parameter of that name. Each is
+	// inserted as a quoted string, so write namespace=$namespace without quotes. If series is
+	// PerTarget, the query has no placeholders and returns one number for each Deployment.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=4096
 	// +required
 	Query string `json:"query"`
 
-	// semantics is what the result means. Total: the load of the whole service.
-	// PerReplicaAverage: the average load of a replica. Backlog: the number of waiting items;
-	// targetPerReplica is then the number of items that a replica processes per second.
+	// semantics states what the result means. Total is the load of the whole service. PerReplicaAverage
+	// is the average load of a replica. Backlog is the number of waiting items; targetPerReplica is
+	// then the number of items that a replica processes per second.
 	// +required
 	Semantics MetricSemantics `json:"semantics"`
 
-	// perPod is the same load for each pod. If it is set, live decisions use it instead of query
-	// and freshness, and query serves the forecast and replays.
+	// perPod measures the same load as query, broken down by pod. If it is set, live decisions use it
+	// instead of query and freshness. Forecasts and replays still use query.
 	// +optional
 	PerPod *PerPodQuery `json:"perPod,omitempty"`
 
-	// arrivalRateQuery is the number of items that arrive per second. Only for semantics
-	// Backlog, and required there.
+	// arrivalRateQuery returns the number of items that arrive per second. It is required if semantics
+	// is Backlog, and not allowed otherwise.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=4096
 	// +optional
 	ArrivalRateQuery string `json:"arrivalRateQuery,omitempty"`
 
-	// clearanceSeconds is the time in which the backlog should be cleared, 1 to 86400. Only for
-	// semantics Backlog, and required there.
+	// clearanceSeconds is the time in which the backlog should be cleared, 1 to 86400. It is required
+	// if semantics is Backlog, and not allowed otherwise.
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=86400
 	// +optional
 	ClearanceSeconds int32 `json:"clearanceSeconds,omitempty"`
 
-	// series is Single for one query per Deployment, or PerTarget for one query with a series
-	// for each Deployment. Default: Single.
+	// series is Single for one query per Deployment, or PerTarget for one query that returns a series
+	// for each Deployment. Defaults to Single.
 	// +optional
 	Series SeriesMode `json:"series,omitempty"`
 
-	// seriesLabels are the labels that identify the Deployment of a series. Only for series
-	// PerTarget.
+	// seriesLabels are the labels that identify the Deployment of a series. They are allowed only if
+	// series is PerTarget.
 	// +optional
 	SeriesLabels *SeriesLabels `json:"seriesLabels,omitempty"`
 
-	// onEmpty is what a result without series means. Invalid: the load is unknown, and no
-	// replicas are removed. Zero: there is no load. Default: Invalid.
+	// onEmpty determines how an empty result is interpreted. With Invalid, the load is unknown and no
+	// replicas are removed. With Zero, there is no load. Defaults to Invalid.
 	// +optional
 	OnEmpty EmptyMode `json:"onEmpty,omitempty"`
 
-	// parameters are placeholders in the query for which each AutoScaler has a value. At most
-	// 16; not for series PerTarget.
+	// parameters declares placeholders in the query for which each AutoScaler supplies a value. At most
+	// 16 are allowed, and none if series is PerTarget.
 	// +kubebuilder:validation:MaxItems=16
 	// +listType=map
 	// +listMapKey=name
 	// +optional
 	Parameters []ProfileParameter `json:"parameters,omitempty"`
 
-	// freshness is a check whether the data behind the metric is up to date.
+	// freshness checks that the data behind the metric is up to date.
 	// +optional
 	Freshness *Freshness `json:"freshness,omitempty"`
 
-	// allowedNamespaces are the namespaces whose AutoScalers may use this profile; "*" for all.
+	// allowedNamespaces lists the namespaces whose AutoScalers may use this profile. "*" allows all
+	// namespaces.
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=256
 	// +listType=set
 	// +required
 	AllowedNamespaces []NamespaceName `json:"allowedNamespaces"`
 
-	// maxRangeSeconds is how far the query may look back, as the sum of range, offset and
-	// subquery, 1 to 2592000 (30 days).
+	// maxRangeSeconds limits how far back the query may look, counting ranges, offsets and subqueries
+	// together, 1 to 2592000 (30 days).
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=2592000
 	// +kubebuilder:default=3600
@@ -312,15 +314,17 @@ type MetricProfileSpec struct {
 	// +optional
 	TimeoutSeconds int32 `json:"timeoutSeconds,omitempty"`
 
-	// maxSeries is how many series of a result are kept, 1 to 100000. Those of Deployments with
-	// an AutoScaler are always kept. Only for series PerTarget. Default: 10000.
+	// maxSeries limits how many series of a result are kept, 1 to 100000. The series of Deployments
+	// that have an AutoScaler are always kept. It applies only if series is PerTarget. Defaults to
+	// 10000.
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=100000
 	// +optional
 	MaxSeries int32 `json:"maxSeries,omitempty"`
 
-	// maxResponseBytes is the maximum size of a response, 1024 to 67108864 bytes. Default: the
-	// endpoint's maximum.
+	// maxResponseBytes is the maximum size of a response, 1024 to 67108864 bytes. It cannot raise the
+	// endpoint's maximum, which is also the default. If neither is set, the limit is 1 MiB, or 16 MiB
+	// for a PerTarget or perPod query.
 	// +kubebuilder:validation:Minimum=1024
 	// +kubebuilder:validation:Maximum=67108864
 	// +optional

@@ -11,8 +11,8 @@ const MaxEpoch = 1<<53 - 1
 // MaxTransitions is the length of a ScaleBinding's history.
 const MaxTransitions = 10
 
-// ScaleBinding names the owner of a Deployment's replica count. It has the Deployment's name, so
-// that there can be only one. Only the operator writes it.
+// ScaleBinding records the owner of a Deployment's replica count. It has the same name as the
+// Deployment, so there can be only one. Only the operator writes it.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -32,7 +32,7 @@ type ScaleBinding struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec is the ownership.
+	// spec records who owns the replica count.
 	// +required
 	Spec ScaleBindingSpec `json:"spec"`
 	// status is the state of the ownership and its history.
@@ -52,12 +52,12 @@ type ScaleBindingList struct {
 	Items           []ScaleBinding `json:"items"`
 }
 
-// ScaleBindingSpec is the ownership of a Deployment's replica count.
+// ScaleBindingSpec records who owns a Deployment's replica count.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.ownerUID) == has(self.ownerRef)",message="ownerRef and ownerUID are set together"
 // +kubebuilder:validation:XValidation:rule="self.epoch >= oldSelf.epoch",message="epoch must not decrease"
 type ScaleBindingSpec struct {
-	// targetRef is the Deployment.
+	// targetRef identifies the Deployment.
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="targetRef cannot change"
 	// +required
 	TargetRef TargetReference `json:"targetRef"`
@@ -67,34 +67,34 @@ type ScaleBindingSpec struct {
 	// ownerRef is the AutoScaler that owns the replica count.
 	// +optional
 	OwnerRef *OwnerReference `json:"ownerRef,omitempty"`
-	// ownerUID is the UID of that AutoScaler; empty if the binding is free.
+	// ownerUID is the UID of the owning AutoScaler. It is empty if the binding is free.
 	// +optional
 	OwnerUID types.UID `json:"ownerUID,omitempty"`
 	// claimedBy is the user who created the owner.
 	// +kubebuilder:validation:MaxLength=1024
 	// +optional
 	ClaimedBy string `json:"claimedBy,omitempty"`
-	// claimedAt is when the claim was made. During a grace period after that, it is valid even
-	// if the owner is not stored yet.
+	// claimedAt is when the claim was made. For a grace period after that, the claim is valid even if
+	// its owner has not been stored yet.
 	// +optional
 	ClaimedAt *metav1.Time `json:"claimedAt,omitempty"`
-	// epoch increases by one with each change of the owner. The owner checks it right before
-	// each change of the replica count.
+	// epoch increases by one whenever the owner changes. The owner checks it immediately before each
+	// change to the replica count.
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=9007199254740991
 	// +required
 	Epoch int64 `json:"epoch"`
-	// guard is Closed while the API server refuses changes of the replica count by others. It is
-	// Open, the default, while the operator does not change the count either, as during a pause.
+	// guard is Closed while the API server keeps others from changing the replica count. It is Open,
+	// the default, while the operator is not managing the count, for example during a pause.
 	// +optional
 	Guard GuardState `json:"guard,omitempty"`
-	// predecessor is the HorizontalPodAutoscaler or other replica manager from which an AutoScaler
-	// took over. The guard admits it again, so that the takeover can be rolled back.
+	// predecessor is the HorizontalPodAutoscaler or other replica manager that an AutoScaler replaced.
+	// The guard allows it to be recreated, so that the takeover can be rolled back.
 	// +optional
 	Predecessor *ManagerReference `json:"predecessor,omitempty"`
 }
 
-// ManagerReference names a replica manager of the binding's namespace.
+// ManagerReference identifies a replica manager in the binding's namespace.
 type ManagerReference struct {
 	// resource is "hpa", or the plural name and group of a registered manager, such as
 	// "scaledobjects.keda.sh".
@@ -102,29 +102,29 @@ type ManagerReference struct {
 	// +kubebuilder:validation:MaxLength=317
 	// +required
 	Resource string `json:"resource"`
-	// name of the object.
+	// name is the name of the object.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	// +required
 	Name string `json:"name"`
 }
 
-// GuardState is whether others may change a replica count.
+// GuardState determines whether others may change a replica count.
 //
 // +kubebuilder:validation:Enum=Open;Closed
 type GuardState string
 
 // States of a guard.
 const (
-	// GuardOpen: everyone with the permission may change the replica count.
+	// GuardOpen means that anyone with permission can change the replica count.
 	GuardOpen GuardState = "Open"
-	// GuardClosed: only the operator may change it.
+	// GuardClosed means that only the operator can change the replica count.
 	GuardClosed GuardState = "Closed"
 )
 
-// OwnerReference names an AutoScaler of the binding's namespace.
+// OwnerReference identifies an AutoScaler in the binding's namespace.
 type OwnerReference struct {
-	// name of the AutoScaler.
+	// name is the name of the AutoScaler.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	// +required
@@ -138,28 +138,29 @@ type ScaleBindingPhase string
 
 // Phases of a ScaleBinding.
 const (
-	// PhaseFree: there is no owner.
+	// PhaseFree means that there is no owner.
 	PhaseFree ScaleBindingPhase = "Free"
-	// PhasePending: the claim is not confirmed yet, so the owner may not change the count.
+	// PhasePending means that the claim is not confirmed yet, so the owner may not change the count.
 	PhasePending ScaleBindingPhase = "Pending"
-	// PhaseHeld: the claim is confirmed.
+	// PhaseHeld means that the claim is confirmed.
 	PhaseHeld ScaleBindingPhase = "Held"
-	// PhaseOrphaned: there is no Deployment. The claim is confirmed when one is created.
+	// PhaseOrphaned means that the Deployment does not exist. The claim is confirmed when it is
+	// created.
 	PhaseOrphaned ScaleBindingPhase = "Orphaned"
-	// PhaseContended: another writer changed the replica count, or another replica manager
-	// scales the Deployment. In the second case the owner does not change the count.
+	// PhaseContended means that another writer changed the replica count, or that another replica
+	// manager scales the Deployment. In the second case, the owner does not change the count.
 	PhaseContended ScaleBindingPhase = "Contended"
 )
 
 // ScaleBindingStatus is the state of an ownership and its history.
 type ScaleBindingStatus struct {
-	// phase of the ownership.
+	// phase is the state of the ownership.
 	// +optional
 	Phase ScaleBindingPhase `json:"phase,omitempty"`
-	// epoch of the phase. If it is lower than spec.epoch, the phase is outdated.
+	// epoch is the epoch that phase refers to. If it is lower than spec.epoch, the phase is outdated.
 	// +optional
 	Epoch int64 `json:"epoch,omitempty"`
-	// transitions are the last changes, the newest first.
+	// transitions lists the most recent changes, newest first.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=10
 	// +optional
@@ -168,19 +169,19 @@ type ScaleBindingStatus struct {
 
 // BindingTransition is one change of a binding.
 type BindingTransition struct {
-	// epoch after the change.
+	// epoch is the epoch after the change.
 	Epoch int64 `json:"epoch"`
-	// phase after the change.
+	// phase is the phase after the change.
 	Phase ScaleBindingPhase `json:"phase"`
-	// owner after the change; empty if free.
+	// owner is the owner after the change. It is empty if the binding became free.
 	// +optional
 	Owner string `json:"owner,omitempty"`
 	// by is the user who caused the change.
 	// +optional
 	By string `json:"by,omitempty"`
-	// reason for the change.
+	// reason explains the change.
 	Reason string `json:"reason"`
-	// time of the change.
+	// time is when the change was made.
 	Time metav1.Time `json:"time"`
 }
 

@@ -10,9 +10,9 @@ import (
 // server's cost limit for a CEL call. A namespace can have several ScaleGuards.
 const MaxHeldBytes = 350_000
 
-// ScaleGuard lists the Deployments of a namespace whose replica count only the operator may change.
-// The admission policies that refuse other changes read it. The operator creates it from the
-// ScaleBindings, and again if it is deleted.
+// ScaleGuard lists the Deployments in a namespace whose replica count only the operator may change.
+// The guard's admission policies read it. The operator derives it from the ScaleBindings and
+// recreates it if it is deleted.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:resource:shortName=sg,categories=autoscaling
@@ -23,7 +23,7 @@ type ScaleGuard struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec is the list.
+	// spec lists the held Deployments.
 	// +required
 	Spec ScaleGuardSpec `json:"spec"`
 }
@@ -37,16 +37,16 @@ type ScaleGuardList struct {
 	Items           []ScaleGuard `json:"items"`
 }
 
-// ScaleGuardSpec is a list in one string, which CEL searches faster than a map.
+// ScaleGuardSpec encodes the held Deployments in one string, which CEL searches faster than a map.
 type ScaleGuardSpec struct {
 	// count is the number of Deployments in held.
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=350000
 	// +required
 	Count int32 `json:"count"`
-	// held has the Deployments and their AutoScalers, as "/web=/worker=queue/". The name of the
-	// AutoScaler is omitted if it is that of the Deployment. Names cannot contain "/" or "=", so
-	// "/web=" only finds that Deployment. The predecessor of a ScaleBinding follows its Deployment,
+	// held lists the Deployments and their AutoScalers, for example "/web=/worker=queue/". The
+	// AutoScaler's name is omitted if it matches the Deployment's. Names cannot contain "/" or "=", so
+	// "/web=" matches only that Deployment. The predecessor of a ScaleBinding follows its Deployment,
 	// as in "/web=/web<hpa:frontend/".
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=350000

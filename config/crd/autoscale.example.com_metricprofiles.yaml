@@ -63,8 +63,9 @@ spec:
             description: spec is the definition of the metric.
             properties:
               allowedNamespaces:
-                description: allowedNamespaces are the namespaces whose AutoScalers
-                  may use this profile; "*" for all.
+                description: |-
+                  allowedNamespaces lists the namespaces whose AutoScalers may use this profile. "*" allows all
+                  namespaces.
                 items:
                   description: NamespaceName is the name of a namespace, or "*" for
                     all.
@@ -77,8 +78,8 @@ spec:
                 x-kubernetes-list-type: set
               arrivalRateQuery:
                 description: |-
-                  arrivalRateQuery is the number of items that arrive per second. Only for semantics
-                  Backlog, and required there.
+                  arrivalRateQuery returns the number of items that arrive per second. It is required if semantics
+                  is Backlog, and not allowed otherwise.
                 maxLength: 4096
                 minLength: 1
                 type: string
@@ -91,8 +92,8 @@ spec:
                 type: integer
               clearanceSeconds:
                 description: |-
-                  clearanceSeconds is the time in which the backlog should be cleared, 1 to 86400. Only for
-                  semantics Backlog, and required there.
+                  clearanceSeconds is the time in which the backlog should be cleared, 1 to 86400. It is required
+                  if semantics is Backlog, and not allowed otherwise.
                 format: int32
                 maximum: 86400
                 minimum: 1
@@ -105,12 +106,12 @@ spec:
                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                 type: string
               freshness:
-                description: freshness is a check whether the data behind the metric
-                  is up to date.
+                description: freshness checks that the data behind the metric is up
+                  to date.
                 properties:
                   maxAgeSeconds:
                     description: |-
-                      maxAgeSeconds is the maximum of the query's result, 1 to 86400. Above it the metric can
+                      maxAgeSeconds is the highest acceptable result of the query, 1 to 86400. Above it, the metric can
                       only scale up.
                     format: int32
                     maximum: 86400
@@ -118,8 +119,8 @@ spec:
                     type: integer
                   minHealthyShare:
                     description: |-
-                      minHealthyShare is the minimum of the query's result, a decimal string from 0 to 1, as
-                      "0.8". Below it the metric can only scale up.
+                      minHealthyShare is the lowest acceptable result of the query, a decimal string from 0 to 1, for
+                      example "0.8". Below it, the metric can only scale up.
                     maxLength: 8
                     pattern: ^(0(\.[0-9]{1,6})?|1(\.0{1,6})?|(0|[1-9][0-9]{0,2}|1000)m)$
                     type: string
@@ -130,10 +131,10 @@ spec:
                       rule: self.matches('^(0([.][0-9]{1,6})?|1([.]0{1,6})?|(0|[1-9][0-9]{0,2}|1000)m)$')
                   query:
                     description: |-
-                      query is a PromQL expression for the age of the data, as
-                      max(time() - timestamp(requests_total{namespace=$namespace})), or for the share of healthy
-                      targets, as avg(up{namespace=$namespace}). It has the placeholders and the series of the
-                      profile's query. Without a result the metric can only scale up.
+                      query is a PromQL expression that returns the age of the data, for example max(time() -
+                      timestamp(requests_total{namespace=$namespace})), or the fraction of healthy targets, for example
+                      avg(up{namespace=$namespace}). It uses the same placeholders and series mode as the profile's
+                      query. If it returns no result, the metric can only scale up.
                     maxLength: 4096
                     minLength: 1
                     type: string
@@ -148,53 +149,56 @@ spec:
               maxRangeSeconds:
                 default: 3600
                 description: |-
-                  maxRangeSeconds is how far the query may look back, as the sum of range, offset and
-                  subquery, 1 to 2592000 (30 days).
+                  maxRangeSeconds limits how far back the query may look, counting ranges, offsets and subqueries
+                  together, 1 to 2592000 (30 days).
                 format: int32
                 maximum: 2592000
                 minimum: 1
                 type: integer
               maxResponseBytes:
                 description: |-
-                  maxResponseBytes is the maximum size of a response, 1024 to 67108864 bytes. Default: the
-                  endpoint's maximum.
+                  maxResponseBytes is the maximum size of a response, 1024 to 67108864 bytes. It cannot raise the
+                  endpoint's maximum, which is also the default. If neither is set, the limit is 1 MiB, or 16 MiB
+                  for a PerTarget or perPod query.
                 format: int64
                 maximum: 67108864
                 minimum: 1024
                 type: integer
               maxSeries:
                 description: |-
-                  maxSeries is how many series of a result are kept, 1 to 100000. Those of Deployments with
-                  an AutoScaler are always kept. Only for series PerTarget. Default: 10000.
+                  maxSeries limits how many series of a result are kept, 1 to 100000. The series of Deployments
+                  that have an AutoScaler are always kept. It applies only if series is PerTarget. Defaults to
+                  10000.
                 format: int32
                 maximum: 100000
                 minimum: 1
                 type: integer
               onEmpty:
                 description: |-
-                  onEmpty is what a result without series means. Invalid: the load is unknown, and no
-                  replicas are removed. Zero: there is no load. Default: Invalid.
+                  onEmpty determines how an empty result is interpreted. With Invalid, the load is unknown and no
+                  replicas are removed. With Zero, there is no load. Defaults to Invalid.
                 enum:
                 - Invalid
                 - Zero
                 type: string
               parameters:
                 description: |-
-                  parameters are placeholders in the query for which each AutoScaler has a value. At most
-                  16; not for series PerTarget.
+                  parameters declares placeholders in the query for which each AutoScaler supplies a value. At most
+                  16 are allowed, and none if series is PerTarget.
                 items:
                   description: ProfileParameter is a placeholder in the query for
-                    which each AutoScaler has a value.
+                    which each AutoScaler supplies a value.
                   properties:
                     default:
-                      description: default value. Without it each AutoScaler must
-                        have a value.
+                      description: |-
+                        default is the value for AutoScalers that do not supply one. Without a default, the parameter is
+                        required.
                       maxLength: 253
                       minLength: 1
                       type: string
                     name:
-                      description: name of the placeholder, as queue_name for $queue_name
-                        in the query.
+                      description: name is the name of the placeholder, for example
+                        queue_name for $queue_name in the query.
                       maxLength: 63
                       minLength: 1
                       pattern: ^[a-z][a-z0-9_]*$
@@ -204,14 +208,13 @@ spec:
                           another name
                         rule: self != 'namespace' && self != 'target'
                     pattern:
-                      description: |-
-                        pattern is an RE2 regular expression that the whole value must match, of at most 256
-                        characters.
+                      description: pattern is an RE2 regular expression of at most
+                        256 characters. The whole value must match it.
                       maxLength: 256
                       minLength: 1
                       type: string
                     values:
-                      description: values are the allowed values, 1 to 64.
+                      description: values lists the allowed values, 1 to 64 of them.
                       items:
                         description: ParameterValue is an allowed value of a parameter.
                         maxLength: 253
@@ -238,39 +241,40 @@ spec:
                 x-kubernetes-list-type: map
               perPod:
                 description: |-
-                  perPod is the same load for each pod. If it is set, live decisions use it instead of query
-                  and freshness, and query serves the forecast and replays.
+                  perPod measures the same load as query, broken down by pod. If it is set, live decisions use it
+                  instead of query and freshness. Forecasts and replays still use query.
                 properties:
                   podLabel:
-                    description: 'podLabel is the label with the name of the pod.
-                      Default: pod.'
+                    description: podLabel is the label that holds the name of the
+                      pod. Defaults to "pod".
                     maxLength: 128
                     minLength: 1
                     pattern: ^[a-zA-Z_][a-zA-Z0-9_]*$
                     type: string
                   query:
                     description: |-
-                      query is a PromQL expression with one series per pod. It has the placeholders of the
-                      profile's query, and may return other pods of the namespace too. If it uses only $namespace,
-                      it is sent once for all AutoScalers of a namespace.
+                      query is a PromQL expression that returns one series per pod. It uses the same placeholders as
+                      the profile's query, and may also return other pods in the namespace. If it uses only $namespace,
+                      all AutoScalers in a namespace share one query.
                     maxLength: 4096
                     minLength: 1
                     type: string
                   relativeToRequest:
                     description: relativeToRequest makes targetPerReplica a percentage
-                      of what a pod requests of the resource.
+                      of the pod's request for the resource.
                     type: boolean
                   resource:
-                    description: resource is set if the query measures CPU in cores
-                      or memory in bytes.
+                    description: |-
+                      resource is the resource that the query measures. Set it if the query returns CPU in cores or
+                      memory in bytes.
                     enum:
                     - cpu
                     - memory
                     type: string
                   windowSeconds:
                     description: |-
-                      windowSeconds is how far back the data behind a value reaches, 1 to 3600. A starting pod counts
-                      once it has been Ready for this long. Default: 30.
+                      windowSeconds is the time span that each value covers, 1 to 3600. A starting pod counts once it
+                      has been Ready for this long. Defaults to 30.
                     format: int32
                     maximum: 3600
                     minimum: 1
@@ -286,10 +290,10 @@ spec:
                     has(self.resource)'
               query:
                 description: |-
-                  query is a PromQL expression with one number as its result. $namespace and $target are
-                  replaced by the AutoScaler's namespace and Deployment, and $name by the parameter of
-                  that name, each as a quoted string: write namespace=$namespace, without quotes. With
-                  series PerTarget it has no placeholders, and a number for each Deployment.
+                  query is a PromQL expression that returns one number. $namespace and $target are replaced with
+                  the AutoScaler's namespace and Deployment, and $name with the parameter of that name. Each is
+                  inserted as a quoted string, so write namespace=$namespace without quotes. If series is
+                  PerTarget, the query has no placeholders and returns one number for each Deployment.
                 maxLength: 4096
                 minLength: 1
                 type: string
@@ -300,9 +304,9 @@ spec:
                 type: boolean
               semantics:
                 description: |-
-                  semantics is what the result means. Total: the load of the whole service.
-                  PerReplicaAverage: the average load of a replica. Backlog: the number of waiting items;
-                  targetPerReplica is then the number of items that a replica processes per second.
+                  semantics states what the result means. Total is the load of the whole service. PerReplicaAverage
+                  is the average load of a replica. Backlog is the number of waiting items; targetPerReplica is
+                  then the number of items that a replica processes per second.
                 enum:
                 - Total
                 - PerReplicaAverage
@@ -310,27 +314,27 @@ spec:
                 type: string
               series:
                 description: |-
-                  series is Single for one query per Deployment, or PerTarget for one query with a series
-                  for each Deployment. Default: Single.
+                  series is Single for one query per Deployment, or PerTarget for one query that returns a series
+                  for each Deployment. Defaults to Single.
                 enum:
                 - Single
                 - PerTarget
                 type: string
               seriesLabels:
                 description: |-
-                  seriesLabels are the labels that identify the Deployment of a series. Only for series
-                  PerTarget.
+                  seriesLabels are the labels that identify the Deployment of a series. They are allowed only if
+                  series is PerTarget.
                 properties:
                   namespace:
-                    description: 'namespace is the label with the namespace. Default:
-                      namespace.'
+                    description: namespace is the label that holds the namespace.
+                      Defaults to "namespace".
                     maxLength: 128
                     minLength: 1
                     pattern: ^[a-zA-Z_][a-zA-Z0-9_]*$
                     type: string
                   target:
-                    description: 'target is the label with the name of the Deployment.
-                      Default: deployment.'
+                    description: target is the label that holds the name of the Deployment.
+                      Defaults to "deployment".
                     maxLength: 128
                     minLength: 1
                     pattern: ^[a-zA-Z_][a-zA-Z0-9_]*$

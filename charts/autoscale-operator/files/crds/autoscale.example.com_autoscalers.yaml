@@ -72,8 +72,8 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: AutoScaler scales a Deployment of its namespace by CPU, memory
-          or other metrics, and by schedules.
+        description: AutoScaler scales a Deployment in its namespace based on CPU,
+          memory, other metrics or schedules.
         properties:
           apiVersion:
             description: |-
@@ -97,16 +97,16 @@ spec:
             properties:
               behavior:
                 description: behavior limits how fast the replica count changes. A
-                  metric can have its own.
+                  metric can override it with its own.
                 properties:
                   scaleDown:
-                    description: scaleDown has the policies of an HPA for removing
-                      replicas. They override scaleDownMaxStep.
+                    description: scaleDown holds HPA-style policies for removing replicas.
+                      They override scaleDownMaxStep.
                     properties:
                       policies:
                         description: |-
-                          policies are the allowed changes, at most 16. Without them, the step fields or their
-                          defaults apply.
+                          policies lists the allowed changes, at most 16. If it is empty, the step fields or their defaults
+                          apply.
                         items:
                           description: ScalingPolicy is a change that is allowed within
                             any period of the given length.
@@ -120,7 +120,7 @@ spec:
                               type: integer
                             type:
                               description: |-
-                                type is Pods for a number of replicas, or Percent for a share of the count at the start of
+                                type is Pods for a number of replicas, or Percent for a percentage of the count at the start of
                                 the period.
                               enum:
                               - Pods
@@ -142,8 +142,9 @@ spec:
                         x-kubernetes-list-type: atomic
                       selectPolicy:
                         description: |-
-                          selectPolicy is Max to use the policy that allows the largest change, Min for the smallest,
-                          or Disabled to make no change in this direction. Default: Max.
+                          selectPolicy chooses among the policies. Max uses the one that allows the largest change, and Min
+                          the one that allows the smallest. Disabled turns off scaling in this direction, except to bring
+                          the count within minReplicas and maxReplicas. Defaults to Max.
                         enum:
                         - Max
                         - Min
@@ -155,8 +156,8 @@ spec:
                     - type: integer
                     - type: string
                     description: |-
-                      scaleDownMaxStep is the most that is removed per poll interval: a number of replicas, or
-                      a percentage of the current count. Default: no limit.
+                      scaleDownMaxStep limits how many replicas are removed per poll interval. It is a number or a
+                      percentage of the current count. Defaults to the platform's setting, or no limit.
                     maxLength: 5
                     pattern: ^[1-9][0-9]{0,3}%$
                     x-kubernetes-int-or-string: true
@@ -173,21 +174,21 @@ spec:
                     type: integer
                   scaleDownStabilizationSeconds:
                     description: |-
-                      scaleDownStabilizationSeconds is the length of the window whose highest recommendation
-                      is used for scaling down, 0 to 86400. Default: the platform's, or 300.
+                      scaleDownStabilizationSeconds is the length of the scale-down window, 0 to 86400. A scale-down
+                      uses the highest recommendation in the window. Defaults to the platform's setting, or 300.
                     format: int32
                     maximum: 86400
                     minimum: 0
                     type: integer
                   scaleUp:
                     description: |-
-                      scaleUp has the policies of an HPA for adding replicas. They override scaleUpMaxStep and
+                      scaleUp holds HPA-style policies for adding replicas. They override scaleUpMaxStep and
                       scaleUpRate.
                     properties:
                       policies:
                         description: |-
-                          policies are the allowed changes, at most 16. Without them, the step fields or their
-                          defaults apply.
+                          policies lists the allowed changes, at most 16. If it is empty, the step fields or their defaults
+                          apply.
                         items:
                           description: ScalingPolicy is a change that is allowed within
                             any period of the given length.
@@ -201,7 +202,7 @@ spec:
                               type: integer
                             type:
                               description: |-
-                                type is Pods for a number of replicas, or Percent for a share of the count at the start of
+                                type is Pods for a number of replicas, or Percent for a percentage of the count at the start of
                                 the period.
                               enum:
                               - Pods
@@ -223,8 +224,9 @@ spec:
                         x-kubernetes-list-type: atomic
                       selectPolicy:
                         description: |-
-                          selectPolicy is Max to use the policy that allows the largest change, Min for the smallest,
-                          or Disabled to make no change in this direction. Default: Max.
+                          selectPolicy chooses among the policies. Max uses the one that allows the largest change, and Min
+                          the one that allows the smallest. Disabled turns off scaling in this direction, except to bring
+                          the count within minReplicas and maxReplicas. Defaults to Max.
                         enum:
                         - Max
                         - Min
@@ -236,9 +238,9 @@ spec:
                     - type: integer
                     - type: string
                     description: |-
-                      scaleUpMaxStep is the most that is added per poll interval: a number of replicas, as 4,
-                      or a percentage of the current count, as "100%". With scaleUpRate, the larger limit
-                      applies.
+                      scaleUpMaxStep limits how many replicas are added per poll interval. It is a number, for example
+                      4, or a percentage of the current count, for example "100%". If scaleUpRate is also set, the
+                      larger limit applies.
                     maxLength: 5
                     pattern: ^[1-9][0-9]{0,3}%$
                     x-kubernetes-int-or-string: true
@@ -248,16 +250,16 @@ spec:
                       rule: type(self) != int || self >= 1 && self <= 100000
                   scaleUpRate:
                     description: |-
-                      scaleUpRate is the most that is added in any period of the given length. With
-                      scaleUpMaxStep, the larger limit applies.
+                      scaleUpRate limits how many replicas are added in any period of the given length. If
+                      scaleUpMaxStep is also set, the larger limit applies.
                     properties:
                       maxReplicas:
                         anyOf:
                         - type: integer
                         - type: string
                         description: |-
-                          maxReplicas is the most that is added in a period: a number of replicas, or a
-                          percentage of the count at its start.
+                          maxReplicas limits how many replicas are added in one period. It is a number or a percentage of
+                          the count at the start of the period.
                         maxLength: 5
                         pattern: ^[1-9][0-9]{0,3}%$
                         x-kubernetes-int-or-string: true
@@ -278,17 +280,18 @@ spec:
                     type: object
                   scaleUpStabilizationSeconds:
                     description: |-
-                      scaleUpStabilizationSeconds is the length of the window whose lowest recommendation is
-                      used for scaling up, 0 to 3600. A shorter peak adds no replicas. Default: the
-                      platform's, or 0.
+                      scaleUpStabilizationSeconds is the length of the scale-up window, 0 to 3600. A scale-up uses the
+                      lowest recommendation in the window, so a shorter peak adds no replicas. Defaults to the
+                      platform's setting, or 0.
                     format: int32
                     maximum: 3600
                     minimum: 0
                     type: integer
                   toleranceDown:
                     description: |-
-                      toleranceDown is the share by which the load may be below the capacity of the current
-                      replicas before replicas are removed. It has the format of toleranceUp.
+                      toleranceDown is the fraction by which the load may fall below the capacity of the current
+                      replicas before replicas are removed. It has the same format as toleranceUp. Defaults to the
+                      platform's setting, or 0.1.
                     maxLength: 8
                     pattern: ^(0(\.[0-9]{1,6})?|1(\.0{1,6})?|(0|[1-9][0-9]{0,2}|1000)m)$
                     type: string
@@ -299,9 +302,9 @@ spec:
                       rule: self.matches('^(0([.][0-9]{1,6})?|1([.]0{1,6})?|(0|[1-9][0-9]{0,2}|1000)m)$')
                   toleranceUp:
                     description: |-
-                      toleranceUp is the share by which the load may exceed the capacity of the current
-                      replicas before replicas are added, 0 to 1. A decimal string, as "0.1"; a trailing m
-                      divides by 1000 ("100m" is 0.1). Default: the platform's, or 0.1.
+                      toleranceUp is the fraction by which the load may exceed the capacity of the current replicas
+                      before replicas are added, 0 to 1. It is a decimal string, for example "0.1". The suffix m
+                      divides by 1000, so "100m" is also 0.1. Defaults to the platform's setting, or 0.1.
                     maxLength: 8
                     pattern: ^(0(\.[0-9]{1,6})?|1(\.0{1,6})?|(0|[1-9][0-9]{0,2}|1000)m)$
                     type: string
@@ -313,33 +316,35 @@ spec:
                 type: object
               claimPolicy:
                 description: |-
-                  claimPolicy applies if another AutoScaler, an HPA or another replica manager scales the
-                  Deployment. Reject: this AutoScaler is refused. Wait: it is created, and takes over when
-                  the other one is deleted. Default: the platform's, or Reject.
+                  claimPolicy determines what happens if another AutoScaler, an HPA or another replica manager
+                  already scales the Deployment. With Reject, this AutoScaler is rejected. With Wait, it is created
+                  and takes over when the other one is deleted. Defaults to the platform's setting, or Reject.
                 enum:
                 - Reject
                 - Wait
                 type: string
               dryRun:
                 description: |-
-                  dryRun only computes recommendations. It is allowed while another autoscaler scales the
-                  Deployment. status.shadow is the replica count that the Deployment would have.
+                  dryRun makes the AutoScaler compute recommendations without scaling. A dry run can run alongside
+                  another autoscaler. status.shadow shows the replica count that the Deployment would have.
                 type: boolean
               fallback:
                 description: |-
-                  fallback raises the replica count if no metric has been usable for a long time. Without
-                  it the count stays, but not below minReplicas.
+                  fallback raises the replica count if no metric has been usable for a long time. Without a
+                  fallback, the count is held, and is raised only if it is below minReplicas.
                 properties:
                   afterSeconds:
-                    description: afterSeconds is how long no metric must have been
-                      usable, 15 to 86400.
+                    description: |-
+                      afterSeconds is how long all metrics must have been unusable before the fallback applies, 15 to
+                      86400.
                     format: int32
                     maximum: 86400
                     minimum: 15
                     type: integer
                   floorReplicas:
-                    description: floorReplicas is the new replica count if the current
-                      one is lower. At most maxReplicas.
+                    description: |-
+                      floorReplicas is the count to which a lower replica count is raised. It cannot exceed
+                      maxReplicas.
                     format: int32
                     maximum: 100000
                     minimum: 1
@@ -349,13 +354,14 @@ spec:
                 - floorReplicas
                 type: object
               forecast:
-                description: forecast adds replicas before the load grows, if it has
-                  a daily pattern.
+                description: forecast adds replicas ahead of a rise in load, if the
+                  load has a daily pattern.
                 properties:
                   mode:
                     description: |-
-                      mode is Observe, Scale or "Off", which needs its quotes. Observe shows in status.forecast how many
-                      replicas the forecast asks for. Scale also adds them, within maxReplicas and the steps.
+                      mode is Observe, Scale or "Off", which must be quoted in YAML. Observe reports in status.forecast
+                      how many replicas the forecast calls for. Scale also adds them, within maxReplicas and the step
+                      limits.
                     enum:
                     - "Off"
                     - Observe
@@ -363,8 +369,8 @@ spec:
                     type: string
                   timeZone:
                     description: |-
-                      timeZone is the IANA name of the time zone of your users, such as "Europe/Berlin", for days on
-                      which its clocks are changed. Default: UTC.
+                      timeZone is the IANA name of your users' time zone, for example "Europe/Berlin". It matters only
+                      around daylight saving changes. Defaults to UTC.
                     maxLength: 64
                     type: string
                 required:
@@ -372,33 +378,33 @@ spec:
                 type: object
               maxReplicas:
                 description: |-
-                  maxReplicas is the highest replica count. The operator's configuration limits it
-                  (default: 1000).
+                  maxReplicas is the upper limit for the replica count. It cannot exceed the limit in the
+                  operator's configuration, which is 1000 by default.
                 format: int32
                 maximum: 100000
                 minimum: 1
                 type: integer
               metrics:
                 description: |-
-                  metrics to scale by. The highest recommendation is used. Without metrics, the replica count
-                  is the minimum that the schedules set.
+                  metrics are the metrics to scale on. The highest recommendation is used. Without metrics, the
+                  replica count follows the minimum that the schedules set.
                 items:
                   description: |-
-                    MetricSpec is a metric to scale by: a MetricProfile with a target, or an entry of a
-                    HorizontalPodAutoscaler's metrics with a name added.
+                    MetricSpec is a metric to scale on. It is either a MetricProfile with a target, or an entry from
+                    a HorizontalPodAutoscaler's metrics with a name added.
                   properties:
                     behavior:
-                      description: behavior replaces the whole spec.behavior for this
+                      description: behavior replaces all of spec.behavior for this
                         metric.
                       properties:
                         scaleDown:
-                          description: scaleDown has the policies of an HPA for removing
+                          description: scaleDown holds HPA-style policies for removing
                             replicas. They override scaleDownMaxStep.
                           properties:
                             policies:
                               description: |-
-                                policies are the allowed changes, at most 16. Without them, the step fields or their
-                                defaults apply.
+                                policies lists the allowed changes, at most 16. If it is empty, the step fields or their defaults
+                                apply.
                               items:
                                 description: ScalingPolicy is a change that is allowed
                                   within any period of the given length.
@@ -412,7 +418,7 @@ spec:
                                     type: integer
                                   type:
                                     description: |-
-                                      type is Pods for a number of replicas, or Percent for a share of the count at the start of
+                                      type is Pods for a number of replicas, or Percent for a percentage of the count at the start of
                                       the period.
                                     enum:
                                     - Pods
@@ -435,8 +441,9 @@ spec:
                               x-kubernetes-list-type: atomic
                             selectPolicy:
                               description: |-
-                                selectPolicy is Max to use the policy that allows the largest change, Min for the smallest,
-                                or Disabled to make no change in this direction. Default: Max.
+                                selectPolicy chooses among the policies. Max uses the one that allows the largest change, and Min
+                                the one that allows the smallest. Disabled turns off scaling in this direction, except to bring
+                                the count within minReplicas and maxReplicas. Defaults to Max.
                               enum:
                               - Max
                               - Min
@@ -448,8 +455,8 @@ spec:
                           - type: integer
                           - type: string
                           description: |-
-                            scaleDownMaxStep is the most that is removed per poll interval: a number of replicas, or
-                            a percentage of the current count. Default: no limit.
+                            scaleDownMaxStep limits how many replicas are removed per poll interval. It is a number or a
+                            percentage of the current count. Defaults to the platform's setting, or no limit.
                           maxLength: 5
                           pattern: ^[1-9][0-9]{0,3}%$
                           x-kubernetes-int-or-string: true
@@ -466,21 +473,21 @@ spec:
                           type: integer
                         scaleDownStabilizationSeconds:
                           description: |-
-                            scaleDownStabilizationSeconds is the length of the window whose highest recommendation
-                            is used for scaling down, 0 to 86400. Default: the platform's, or 300.
+                            scaleDownStabilizationSeconds is the length of the scale-down window, 0 to 86400. A scale-down
+                            uses the highest recommendation in the window. Defaults to the platform's setting, or 300.
                           format: int32
                           maximum: 86400
                           minimum: 0
                           type: integer
                         scaleUp:
                           description: |-
-                            scaleUp has the policies of an HPA for adding replicas. They override scaleUpMaxStep and
+                            scaleUp holds HPA-style policies for adding replicas. They override scaleUpMaxStep and
                             scaleUpRate.
                           properties:
                             policies:
                               description: |-
-                                policies are the allowed changes, at most 16. Without them, the step fields or their
-                                defaults apply.
+                                policies lists the allowed changes, at most 16. If it is empty, the step fields or their defaults
+                                apply.
                               items:
                                 description: ScalingPolicy is a change that is allowed
                                   within any period of the given length.
@@ -494,7 +501,7 @@ spec:
                                     type: integer
                                   type:
                                     description: |-
-                                      type is Pods for a number of replicas, or Percent for a share of the count at the start of
+                                      type is Pods for a number of replicas, or Percent for a percentage of the count at the start of
                                       the period.
                                     enum:
                                     - Pods
@@ -517,8 +524,9 @@ spec:
                               x-kubernetes-list-type: atomic
                             selectPolicy:
                               description: |-
-                                selectPolicy is Max to use the policy that allows the largest change, Min for the smallest,
-                                or Disabled to make no change in this direction. Default: Max.
+                                selectPolicy chooses among the policies. Max uses the one that allows the largest change, and Min
+                                the one that allows the smallest. Disabled turns off scaling in this direction, except to bring
+                                the count within minReplicas and maxReplicas. Defaults to Max.
                               enum:
                               - Max
                               - Min
@@ -530,9 +538,9 @@ spec:
                           - type: integer
                           - type: string
                           description: |-
-                            scaleUpMaxStep is the most that is added per poll interval: a number of replicas, as 4,
-                            or a percentage of the current count, as "100%". With scaleUpRate, the larger limit
-                            applies.
+                            scaleUpMaxStep limits how many replicas are added per poll interval. It is a number, for example
+                            4, or a percentage of the current count, for example "100%". If scaleUpRate is also set, the
+                            larger limit applies.
                           maxLength: 5
                           pattern: ^[1-9][0-9]{0,3}%$
                           x-kubernetes-int-or-string: true
@@ -542,16 +550,16 @@ spec:
                             rule: type(self) != int || self >= 1 && self <= 100000
                         scaleUpRate:
                           description: |-
-                            scaleUpRate is the most that is added in any period of the given length. With
-                            scaleUpMaxStep, the larger limit applies.
+                            scaleUpRate limits how many replicas are added in any period of the given length. If
+                            scaleUpMaxStep is also set, the larger limit applies.
                           properties:
                             maxReplicas:
                               anyOf:
                               - type: integer
                               - type: string
                               description: |-
-                                maxReplicas is the most that is added in a period: a number of replicas, or a
-                                percentage of the count at its start.
+                                maxReplicas limits how many replicas are added in one period. It is a number or a percentage of
+                                the count at the start of the period.
                               maxLength: 5
                               pattern: ^[1-9][0-9]{0,3}%$
                               x-kubernetes-int-or-string: true
@@ -572,17 +580,18 @@ spec:
                           type: object
                         scaleUpStabilizationSeconds:
                           description: |-
-                            scaleUpStabilizationSeconds is the length of the window whose lowest recommendation is
-                            used for scaling up, 0 to 3600. A shorter peak adds no replicas. Default: the
-                            platform's, or 0.
+                            scaleUpStabilizationSeconds is the length of the scale-up window, 0 to 3600. A scale-up uses the
+                            lowest recommendation in the window, so a shorter peak adds no replicas. Defaults to the
+                            platform's setting, or 0.
                           format: int32
                           maximum: 3600
                           minimum: 0
                           type: integer
                         toleranceDown:
                           description: |-
-                            toleranceDown is the share by which the load may be below the capacity of the current
-                            replicas before replicas are removed. It has the format of toleranceUp.
+                            toleranceDown is the fraction by which the load may fall below the capacity of the current
+                            replicas before replicas are removed. It has the same format as toleranceUp. Defaults to the
+                            platform's setting, or 0.1.
                           maxLength: 8
                           pattern: ^(0(\.[0-9]{1,6})?|1(\.0{1,6})?|(0|[1-9][0-9]{0,2}|1000)m)$
                           type: string
@@ -593,9 +602,9 @@ spec:
                             rule: self.matches('^(0([.][0-9]{1,6})?|1([.]0{1,6})?|(0|[1-9][0-9]{0,2}|1000)m)$')
                         toleranceUp:
                           description: |-
-                            toleranceUp is the share by which the load may exceed the capacity of the current
-                            replicas before replicas are added, 0 to 1. A decimal string, as "0.1"; a trailing m
-                            divides by 1000 ("100m" is 0.1). Default: the platform's, or 0.1.
+                            toleranceUp is the fraction by which the load may exceed the capacity of the current replicas
+                            before replicas are added, 0 to 1. It is a decimal string, for example "0.1". The suffix m
+                            divides by 1000, so "100m" is also 0.1. Defaults to the platform's setting, or 0.1.
                           maxLength: 8
                           pattern: ^(0(\.[0-9]{1,6})?|1(\.0{1,6})?|(0|[1-9][0-9]{0,2}|1000)m)$
                           type: string
@@ -615,13 +624,14 @@ spec:
                           pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
                           type: string
                         name:
-                          description: name of the resource.
+                          description: name is the name of the resource.
                           enum:
                           - cpu
                           - memory
                           type: string
                         target:
-                          description: target is a Utilization or an AverageValue.
+                          description: target is the target value. Its type must be
+                            Utilization or AverageValue.
                           properties:
                             averageUtilization:
                               description: averageUtilization is the target for type
@@ -675,16 +685,15 @@ spec:
                         API, which the platform must enable.
                       properties:
                         metric:
-                          description: metric is the name and the selector of the
-                            metric.
+                          description: metric identifies the metric by name and selector.
                           properties:
                             name:
-                              description: name of the metric.
+                              description: name is the name of the metric.
                               maxLength: 512
                               type: string
                             selector:
-                              description: selector narrows the metric down by its
-                                labels.
+                              description: selector selects the metric's series by
+                                label.
                               properties:
                                 matchExpressions:
                                   description: matchExpressions is a list of label
@@ -733,7 +742,8 @@ spec:
                           - name
                           type: object
                         target:
-                          description: target is a Value or an AverageValue.
+                          description: target is the target value. Its type must be
+                            Value or AverageValue.
                           properties:
                             averageUtilization:
                               description: averageUtilization is the target for type
@@ -784,46 +794,49 @@ spec:
                         rule: self.target.type != 'Utilization'
                     maxAgeSeconds:
                       description: |-
-                        maxAgeSeconds is the age up to which a sample can scale down, 1 to 3600, but at least
-                        until the next one is due. For a MetricProfile it is the age of the query's result; the
-                        profile's freshness checks the age of the scraped data. Default: 60.
+                        maxAgeSeconds is the maximum age of a sample that can cause a scale-down, 1 to 3600. A sample
+                        always counts at least until the next one is due. For a MetricProfile, this is the age of the
+                        query's result; the profile's freshness checks the age of the scraped data. Defaults to 60.
                       format: int32
                       maximum: 3600
                       minimum: 1
                       type: integer
                     metricProfileRef:
                       description: |-
-                        metricProfileRef is the name of the MetricProfile with the query. It must allow this
-                        namespace.
+                        metricProfileRef is the name of the MetricProfile that defines the query. The profile must allow
+                        this namespace.
                       maxLength: 253
                       minLength: 1
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                       type: string
                     name:
-                      description: name of the metric, unique in this AutoScaler.
+                      description: name identifies the metric. It must be unique within
+                        the AutoScaler.
                       maxLength: 63
                       minLength: 1
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                       type: string
                     object:
-                      description: object is a metric of one object from the custom
-                        metrics API, which the platform must enable.
+                      description: |-
+                        object is a metric that describes one object. It comes from the custom metrics API, which the
+                        platform must enable.
                       properties:
                         describedObject:
                           description: describedObject is an object in the AutoScaler's
                             namespace.
                           properties:
                             apiVersion:
-                              description: apiVersion of the object.
+                              description: apiVersion is the API version of the object.
                               maxLength: 317
                               type: string
                             kind:
-                              description: kind of the object. A Namespace is always
-                                the AutoScaler's own.
+                              description: |-
+                                kind is the kind of the object. The kind Namespace always refers to the AutoScaler's own
+                                namespace.
                               maxLength: 63
                               type: string
                             name:
-                              description: name of the object.
+                              description: name is the name of the object.
                               maxLength: 253
                               type: string
                           required:
@@ -831,16 +844,15 @@ spec:
                           - name
                           type: object
                         metric:
-                          description: metric is the name and the selector of the
-                            metric.
+                          description: metric identifies the metric by name and selector.
                           properties:
                             name:
-                              description: name of the metric.
+                              description: name is the name of the metric.
                               maxLength: 512
                               type: string
                             selector:
-                              description: selector narrows the metric down by its
-                                labels.
+                              description: selector selects the metric's series by
+                                label.
                               properties:
                                 matchExpressions:
                                   description: matchExpressions is a list of label
@@ -889,7 +901,8 @@ spec:
                           - name
                           type: object
                         target:
-                          description: target is a Value or an AverageValue.
+                          description: target is the target value. Its type must be
+                            Value or AverageValue.
                           properties:
                             averageUtilization:
                               description: averageUtilization is the target for type
@@ -943,8 +956,8 @@ spec:
                       additionalProperties:
                         type: string
                       description: |-
-                        parameters are values for the parameters of the profile's query. At most 16, with 1 to
-                        253 characters each.
+                        parameters supplies values for the parameters of the profile's query. At most 16 are allowed,
+                        each with 1 to 253 characters.
                       maxProperties: 16
                       type: object
                       x-kubernetes-validations:
@@ -953,20 +966,19 @@ spec:
                         rule: self.all(k, size(k) <= 63 && size(self[k]) >= 1 && size(self[k])
                           <= 253)
                     pods:
-                      description: pods is a metric of each pod from the custom metrics
+                      description: pods is a per-pod metric from the custom metrics
                         API, which the platform must enable.
                       properties:
                         metric:
-                          description: metric is the name and the selector of the
-                            metric.
+                          description: metric identifies the metric by name and selector.
                           properties:
                             name:
-                              description: name of the metric.
+                              description: name is the name of the metric.
                               maxLength: 512
                               type: string
                             selector:
-                              description: selector narrows the metric down by its
-                                labels.
+                              description: selector selects the metric's series by
+                                label.
                               properties:
                                 matchExpressions:
                                   description: matchExpressions is a list of label
@@ -1015,7 +1027,8 @@ spec:
                           - name
                           type: object
                         target:
-                          description: target is an AverageValue.
+                          description: target is the target value. Its type must be
+                            AverageValue.
                           properties:
                             averageUtilization:
                               description: averageUtilization is the target for type
@@ -1068,13 +1081,14 @@ spec:
                         It needs metrics-server, but no Prometheus.
                       properties:
                         name:
-                          description: name of the resource.
+                          description: name is the name of the resource.
                           enum:
                           - cpu
                           - memory
                           type: string
                         target:
-                          description: target is a Utilization or an AverageValue.
+                          description: target is the target value. Its type must be
+                            Utilization or AverageValue.
                           properties:
                             averageUtilization:
                               description: averageUtilization is the target for type
@@ -1134,8 +1148,9 @@ spec:
                           suffix such as T or Ti for more
                         rule: type(self) != int || self >= 1 && self <= 999999999999
                     type:
-                      description: type of the source. By default it follows from
-                        the field that is set.
+                      description: |-
+                        type is the type of the metric source. By default it is inferred from the source field that is
+                        set.
                       enum:
                       - Prometheus
                       - Resource
@@ -1175,25 +1190,25 @@ spec:
               minReplicas:
                 default: 1
                 description: |-
-                  minReplicas is the lowest replica count, at least 1. A Deployment that is scaled to 0
-                  by hand stays at 0.
+                  minReplicas is the lower limit for the replica count, at least 1. A Deployment that is scaled to
+                  0 manually stays at 0.
                 format: int32
                 maximum: 100000
                 minimum: 1
                 type: integer
               pauseReason:
-                description: pauseReason is shown in the conditions during the pause;
-                  at most 256 characters.
+                description: pauseReason is a note of at most 256 characters that
+                  the conditions show during the pause.
                 maxLength: 256
                 type: string
               paused:
                 description: |-
-                  paused stops all changes of the replica count, so that you can scale by hand. The
+                  paused stops the AutoScaler from changing the replica count, so that you can scale manually. The
                   AutoScaler keeps its claim and still computes recommendations.
                 type: boolean
               pausedUntil:
                 description: |-
-                  pausedUntil ends the pause at this time, as "2026-11-27T06:00:00Z". Without it the
+                  pausedUntil is when the pause ends, for example "2026-11-27T06:00:00Z". If it is not set, the
                   pause lasts until paused is unset.
                 format: date-time
                 pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]{1,9})?(Z|[+-][0-9]{2}:[0-9]{2})$
@@ -1201,75 +1216,77 @@ spec:
               podWarmupSeconds:
                 description: |-
                   podWarmupSeconds is how long a pod may take to start, 0 to 3600. During that time its usage
-                  counts only while it is Ready, and only from samples taken after it became Ready. Default: 300.
+                  counts only while it is Ready, and only in samples taken after it became Ready. Defaults to 300.
                 format: int32
                 maximum: 3600
                 minimum: 0
                 type: integer
               pollIntervalSeconds:
                 description: |-
-                  pollIntervalSeconds is the time between two evaluations, 5 to 3600. Default: the
-                  platform's, or 15.
+                  pollIntervalSeconds is the time between evaluations, 5 to 3600. Defaults to the platform's
+                  setting, or 15.
                 format: int32
                 maximum: 3600
                 minimum: 5
                 type: integer
               schedules:
                 description: |-
-                  schedules change minReplicas and maxReplicas, or freeze the replica count, at given
-                  times. At most 20.
+                  schedules change minReplicas and maxReplicas, or freeze the replica count, at set times. At most
+                  20 are allowed.
                 items:
                   description: |-
-                    Schedule changes minReplicas and maxReplicas, or freezes the replica count, for some time
-                    after each start. If several are in force, the highest minReplicas, the lowest maxReplicas and
-                    the strongest freeze apply. A minReplicas above maxReplicas raises that.
+                    Schedule changes minReplicas and maxReplicas, or freezes the replica count, for a recurring
+                    period. If several schedules are active, the highest minReplicas, the lowest maxReplicas and the
+                    strongest freeze apply. If the minimum is then above the maximum, the minimum wins.
                   properties:
                     durationSeconds:
-                      description: durationSeconds is how long it stays in force,
-                        60 to 604800 (7 days).
+                      description: durationSeconds is how long the schedule stays
+                        active, 60 to 604800 (7 days).
                       format: int32
                       maximum: 604800
                       minimum: 60
                       type: integer
                     freeze:
                       description: |-
-                        freeze forbids changes of the replica count. ScaleDown: no replicas are removed. All:
-                        the count stays.
+                        freeze prevents changes to the replica count. ScaleDown prevents scale-downs, and All prevents
+                        scaling in both directions.
                       enum:
                       - ScaleDown
                       - All
                       type: string
                     maxReplicas:
-                      description: maxReplicas replaces spec.maxReplicas, and may
-                        be higher.
+                      description: maxReplicas replaces spec.maxReplicas. It may be
+                        higher or lower.
                       format: int32
                       maximum: 100000
                       minimum: 1
                       type: integer
                     minReplicas:
                       description: |-
-                        minReplicas applies if it is higher than spec.minReplicas. If it is higher than
-                        spec.maxReplicas, it raises that too.
+                        minReplicas replaces spec.minReplicas if it is higher. If it is higher than spec.maxReplicas, it
+                        raises the maximum too.
                       format: int32
                       maximum: 100000
                       minimum: 1
                       type: integer
                     name:
-                      description: name of the schedule, unique in this AutoScaler.
+                      description: name identifies the schedule. It must be unique
+                        within the AutoScaler.
                       maxLength: 63
                       minLength: 1
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                       type: string
                     start:
                       description: |-
-                        start is when it comes into force, as five cron fields: minute, hour, day of the month,
-                        month and day of the week. "30 7 * * 1-5" is 7:30 on weekdays. At most 100 characters.
+                        start is when the schedule becomes active, as five cron fields: minute, hour, day of the month,
+                        month and day of the week. For example, "30 7 * * 1-5" is 7:30 on weekdays. It can have at most
+                        100 characters.
                       maxLength: 100
                       minLength: 1
                       type: string
                     timeZone:
-                      description: 'timeZone of start, as "Europe/Berlin". Default:
-                        UTC.'
+                      description: timeZone is the time zone of start, for example
+                        "Europe/Berlin". Defaults to UTC.
                       maxLength: 64
                       minLength: 1
                       type: string
@@ -1296,18 +1313,20 @@ spec:
                   same namespace.
                 properties:
                   apiVersion:
-                    description: apiVersion may be given as in an HPA's scaleTargetRef.
+                    description: apiVersion is optional, and is accepted so that you
+                      can copy an HPA's scaleTargetRef.
                     enum:
                     - apps/v1
                     type: string
                   kind:
-                    description: kind may be given as in an HPA's scaleTargetRef.
-                      Only Deployments can be scaled.
+                    description: |-
+                      kind is optional, and is accepted so that you can copy an HPA's scaleTargetRef. Only Deployments
+                      can be scaled.
                     enum:
                     - Deployment
                     type: string
                   name:
-                    description: name of the Deployment.
+                    description: name is the name of the Deployment.
                     maxLength: 253
                     minLength: 1
                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
@@ -1336,15 +1355,16 @@ spec:
             description: status is the observed state and the last decision.
             properties:
               appliedReplicas:
-                description: appliedReplicas is the last count that this AutoScaler
+                description: appliedReplicas is the last replica count that this AutoScaler
                   set.
                 format: int32
                 type: integer
               conditions:
                 description: |-
-                  conditions are Ready, Bound, TargetAvailable, MetricsAvailable, AbleToScale and
-                  ScalingLimited; ScalingEffective with a metric of pods or an average; and ForecastUseful
-                  with a forecast. docs/conditions.md explains their reasons.
+                  conditions describe the state of the AutoScaler. Ready, Bound, TargetAvailable, MetricsAvailable,
+                  AbleToScale and ScalingLimited are always present. ScalingEffective is present with a per-pod
+                  metric or an average, and ForecastUseful with a forecast. See docs/conditions.md for their
+                  reasons.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -1405,13 +1425,13 @@ spec:
                 x-kubernetes-list-type: map
               contention:
                 description: |-
-                  contention is the last change of the replica count by another writer. It was undone, and
-                  is shown for 15 minutes.
+                  contention describes the last time that another writer changed the replica count. The operator
+                  reverts such a change and reports it here for 15 minutes.
                 properties:
                   changes:
                     description: |-
-                      changes is the number of changes in a row, each within 15 s after the last one was
-                      undone.
+                      changes is the number of consecutive changes, each made within 15 seconds after the previous one
+                      was reverted.
                     format: int32
                     type: integer
                   from:
@@ -1425,12 +1445,12 @@ spec:
                     type: string
                   retryTime:
                     description: |-
-                      retryTime is when the operator undoes the change: at once, or up to 15 seconds later if the
-                      other writer repeats it.
+                      retryTime is when the operator reverts the change: immediately, or up to 15 seconds later if the
+                      other writer keeps repeating it.
                     format: date-time
                     type: string
                   time:
-                    description: time of the last change.
+                    description: time is when the last change was made.
                     format: date-time
                     type: string
                   to:
@@ -1447,40 +1467,45 @@ spec:
                 type: object
               desiredReplicas:
                 description: |-
-                  desiredReplicas is the demand after bounds and stabilization, which is reached in steps.
-                  Without a Deployment it is the count that the next one gets.
+                  desiredReplicas is the recommendation after bounds and stabilization. The replica count moves
+                  toward it in steps. While the Deployment is missing, it is the count that the Deployment gets
+                  when it is recreated.
                 format: int32
                 type: integer
               forecast:
-                description: forecast is the expected load, with spec.forecast.
+                description: forecast describes the expected load. It is set only
+                  if spec.forecast is enabled.
                 properties:
                   days:
                     description: |-
-                      days is how many of the last 7 days the forecast is made of; 0 without a daily pattern, and if
-                      fewer than 3 are known.
+                      days is how many of the last 7 days the forecast is based on. It is 0 if the load has no daily
+                      pattern or fewer than 3 days are known.
                     format: int32
                     type: integer
                   errorPercent:
-                    description: errorPercent is the share of the forecast replicas
-                      that were not needed, averaged over about a day.
+                    description: |-
+                      errorPercent is the percentage of the replicas added by the forecast that were not needed,
+                      averaged over about a day.
                     format: int32
                     type: integer
                   lookaheadSeconds:
-                    description: lookaheadSeconds is how long new pods took to be
+                    description: |-
+                      lookaheadSeconds is how far the forecast looks ahead: the time that new pods took to become
                       ready, plus the delay of the metric.
                     format: int32
                     type: integer
                   reason:
-                    description: reason is the growth of the load on the last days.
+                    description: reason describes how the load grew at this time on
+                      previous days.
                     type: string
                   replicas:
-                    description: replicas are needed when new pods are ready; 0 if
-                      those for the current load are enough.
+                    description: |-
+                      replicas is the number of replicas expected to be needed by the time new pods are ready. It is 0
+                      if the replicas for the current load are enough.
                     format: int32
                     type: integer
                   unneededSince:
-                    description: unneededSince is the time since which errorPercent
-                      has been above 80.
+                    description: unneededSince is when errorPercent rose above 80.
                     format: date-time
                     type: string
                 required:
@@ -1490,8 +1515,9 @@ spec:
                 - replicas
                 type: object
               lastDecision:
-                description: lastDecision has the value after each stage, and the
-                  rule that limited it.
+                description: |-
+                  lastDecision shows the replica count after each stage of the last decision, and the rule that
+                  limited the result.
                 properties:
                   current:
                     description: current is spec.replicas before the decision, or
@@ -1499,57 +1525,62 @@ spec:
                     format: int32
                     type: integer
                   freeze:
-                    description: 'freeze in force: ScaleDown, All or empty.'
+                    description: 'freeze is the active freeze: ScaleDown, All or empty.'
                     type: string
                   maxReplicas:
-                    description: maxReplicas in force, schedules included.
+                    description: maxReplicas is the effective maximum, taking schedules
+                      into account.
                     format: int32
                     type: integer
                   metrics:
-                    description: metrics in the order of the spec.
+                    description: metrics has one entry for each metric, in the order
+                      of the spec.
                     items:
-                      description: MetricTrace has the value of a metric after each
-                        stage.
+                      description: MetricTrace shows the replica count that one metric
+                        calls for after each stage.
                       properties:
                         bounded:
-                          description: bounded is tolerated, limited to minReplicas
-                            and maxReplicas.
+                          description: bounded is the tolerated count, limited to
+                            the range from minReplicas to maxReplicas.
                           format: int32
                           type: integer
                         forecast:
-                          description: forecast is the floor that a forecast sets.
-                            The other values are as without it.
+                          description: forecast is the floor that the forecast sets.
+                            The other values do not include the forecast.
                           format: int32
                           type: integer
                         limited:
-                          description: limited is stabilized after the steps and the
-                            minimum interval.
+                          description: limited is the stabilized count after the step
+                            limits and the minimum interval are applied.
                           format: int32
                           type: integer
                         name:
-                          description: name of the metric.
+                          description: name is the name of the metric.
                           type: string
                         pods:
-                          description: pods tells which pods were measured, for a
-                            metric that has a value per pod.
+                          description: pods reports which pods were measured. It is
+                            set only for a per-pod metric.
                           properties:
                             measured:
                               description: measured is the number of pods whose usage
-                                counted.
+                                was counted.
                               format: int32
                               type: integer
                             skipped:
-                              description: skipped are the other pods, by reason.
+                              description: skipped lists the other pods, grouped by
+                                reason.
                               items:
-                                description: SkippedPods are pods whose usage did
-                                  not count for the same reason.
+                                description: SkippedPods is a group of pods whose
+                                  usage was not counted, all for the same reason.
                                 properties:
                                   count:
-                                    description: count is the number of these pods.
+                                    description: count is the number of pods in the
+                                      group.
                                     format: int32
                                     type: integer
                                   names:
-                                    description: names are those of the first three.
+                                    description: names are the names of the first
+                                      three pods.
                                     items:
                                       type: string
                                     type: array
@@ -1570,35 +1601,36 @@ spec:
                           type: object
                         raw:
                           description: raw is the number of replicas that the sample
-                            needs.
+                            calls for.
                           format: int32
                           type: integer
                         reason:
-                          description: reason for a validity other than Valid.
+                          description: reason explains a validity other than Valid.
                           type: string
                         rule:
-                          description: rule that changed the value last.
+                          description: rule is the last rule that changed the count.
                           type: string
                         sampleTime:
                           description: sampleTime is when the sample arrived.
                           format: date-time
                           type: string
                         stabilized:
-                          description: stabilized is bounded after the stabilization
-                            windows.
+                          description: stabilized is the bounded count after the stabilization
+                            windows are applied.
                           format: int32
                           type: integer
                         target:
-                          description: target is what value is compared with.
+                          description: target is the load per replica that value is
+                            compared with.
                           type: string
                         tolerated:
-                          description: tolerated is raw, or current if that is within
-                            the tolerance.
+                          description: tolerated is the current replica count if the
+                            demand is within the tolerance, and raw otherwise.
                           format: int32
                           type: integer
                         validity:
-                          description: 'validity of its sample: Valid, ScaleUpOnly
-                            or Invalid.'
+                          description: 'validity is the validity of the metric''s
+                            sample: Valid, ScaleUpOnly or Invalid.'
                           type: string
                         value:
                           description: value is the load per replica, for example
@@ -1616,27 +1648,28 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   minReplicas:
-                    description: minReplicas in force, schedules included.
+                    description: minReplicas is the effective minimum, taking schedules
+                      into account.
                     format: int32
                     type: integer
                   result:
-                    description: result is the decided count.
+                    description: result is the replica count that was decided.
                     format: int32
                     type: integer
                   rule:
-                    description: rule because of which the result is not the recommendation,
-                      if any.
+                    description: rule is the rule that limited the result. It is empty
+                      if the result equals the recommendation.
                     type: string
                   schedules:
-                    description: schedules in force, by name, in the order of the
-                      spec.
+                    description: schedules are the names of the active schedules,
+                      in the order of the spec.
                     items:
                       type: string
                     maxItems: 20
                     type: array
                     x-kubernetes-list-type: atomic
                   time:
-                    description: time of the decision.
+                    description: time is when the decision was made.
                     format: date-time
                     type: string
                 required:
@@ -1659,8 +1692,8 @@ spec:
                   the replica count stays the same, it is updated at most every 5 minutes.
                 type: string
               observedGeneration:
-                description: observedGeneration is the generation of the spec that
-                  was evaluated last.
+                description: observedGeneration is the most recent generation of the
+                  spec that the operator has evaluated.
                 format: int64
                 type: integer
               readyReplicas:
@@ -1669,14 +1702,15 @@ spec:
                 type: integer
               recommendedReplicas:
                 description: |-
-                  recommendedReplicas is what the metrics demand, without any limit. It can be above
-                  maxReplicas.
+                  recommendedReplicas is the number of replicas that the metrics call for, before any limit is
+                  applied. It can exceed maxReplicas.
                 format: int32
                 type: integer
               scaleDownPendingSince:
                 description: |-
-                  scaleDownPendingSince is since when fewer replicas are needed, while the operator has not
-                  run for a whole scale-down window. So an operator that restarts often still scales down.
+                  scaleDownPendingSince is when the demand fell below the replica count. It is recorded until the
+                  operator has run for a whole scale-down window, so that an operator that restarts often can still
+                  scale down.
                 format: date-time
                 type: string
               shadow:
@@ -1687,14 +1721,15 @@ spec:
                     format: int32
                     type: integer
                   replicas:
-                    description: replicas that the Deployment would have.
+                    description: replicas is the replica count that the Deployment
+                      would have.
                     format: int32
                     type: integer
                   targetUID:
                     description: targetUID is the UID of the Deployment.
                     type: string
                   time:
-                    description: time of the last change of replicas.
+                    description: time is when replicas last changed.
                     format: date-time
                     type: string
                 required:
@@ -1705,8 +1740,8 @@ spec:
                 type: object
               targetReplicas:
                 description: |-
-                  targetReplicas is the Deployment's spec.replicas after the last evaluation
-                  that changed this status.
+                  targetReplicas is the Deployment's spec.replicas as of the last evaluation that changed this
+                  status.
                 format: int32
                 type: integer
               targetUID:

@@ -56,8 +56,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          ScaleBinding names the owner of a Deployment's replica count. It has the Deployment's name, so
-          that there can be only one. Only the operator writes it.
+          ScaleBinding records the owner of a Deployment's replica count. It has the same name as the
+          Deployment, so there can be only one. Only the operator writes it.
         properties:
           apiVersion:
             description: |-
@@ -77,12 +77,12 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec is the ownership.
+            description: spec records who owns the replica count.
             properties:
               claimedAt:
                 description: |-
-                  claimedAt is when the claim was made. During a grace period after that, it is valid even
-                  if the owner is not stored yet.
+                  claimedAt is when the claim was made. For a grace period after that, the claim is valid even if
+                  its owner has not been stored yet.
                 format: date-time
                 type: string
               claimedBy:
@@ -91,16 +91,16 @@ spec:
                 type: string
               epoch:
                 description: |-
-                  epoch increases by one with each change of the owner. The owner checks it right before
-                  each change of the replica count.
+                  epoch increases by one whenever the owner changes. The owner checks it immediately before each
+                  change to the replica count.
                 format: int64
                 maximum: 9007199254740991
                 minimum: 0
                 type: integer
               guard:
                 description: |-
-                  guard is Closed while the API server refuses changes of the replica count by others. It is
-                  Open, the default, while the operator does not change the count either, as during a pause.
+                  guard is Closed while the API server keeps others from changing the replica count. It is Open,
+                  the default, while the operator is not managing the count, for example during a pause.
                 enum:
                 - Open
                 - Closed
@@ -109,7 +109,7 @@ spec:
                 description: ownerRef is the AutoScaler that owns the replica count.
                 properties:
                   name:
-                    description: name of the AutoScaler.
+                    description: name is the name of the AutoScaler.
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -117,16 +117,16 @@ spec:
                 - name
                 type: object
               ownerUID:
-                description: ownerUID is the UID of that AutoScaler; empty if the
-                  binding is free.
+                description: ownerUID is the UID of the owning AutoScaler. It is empty
+                  if the binding is free.
                 type: string
               predecessor:
                 description: |-
-                  predecessor is the HorizontalPodAutoscaler or other replica manager from which an AutoScaler
-                  took over. The guard admits it again, so that the takeover can be rolled back.
+                  predecessor is the HorizontalPodAutoscaler or other replica manager that an AutoScaler replaced.
+                  The guard allows it to be recreated, so that the takeover can be rolled back.
                 properties:
                   name:
-                    description: name of the object.
+                    description: name is the name of the object.
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -142,21 +142,23 @@ spec:
                 - resource
                 type: object
               targetRef:
-                description: targetRef is the Deployment.
+                description: targetRef identifies the Deployment.
                 properties:
                   apiVersion:
-                    description: apiVersion may be given as in an HPA's scaleTargetRef.
+                    description: apiVersion is optional, and is accepted so that you
+                      can copy an HPA's scaleTargetRef.
                     enum:
                     - apps/v1
                     type: string
                   kind:
-                    description: kind may be given as in an HPA's scaleTargetRef.
-                      Only Deployments can be scaled.
+                    description: |-
+                      kind is optional, and is accepted so that you can copy an HPA's scaleTargetRef. Only Deployments
+                      can be scaled.
                     enum:
                     - Deployment
                     type: string
                   name:
-                    description: name of the Deployment.
+                    description: name is the name of the Deployment.
                     maxLength: 253
                     minLength: 1
                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
@@ -184,12 +186,12 @@ spec:
             description: status is the state of the ownership and its history.
             properties:
               epoch:
-                description: epoch of the phase. If it is lower than spec.epoch, the
-                  phase is outdated.
+                description: epoch is the epoch that phase refers to. If it is lower
+                  than spec.epoch, the phase is outdated.
                 format: int64
                 type: integer
               phase:
-                description: phase of the ownership.
+                description: phase is the state of the ownership.
                 enum:
                 - Free
                 - Pending
@@ -198,7 +200,7 @@ spec:
                 - Contended
                 type: string
               transitions:
-                description: transitions are the last changes, the newest first.
+                description: transitions lists the most recent changes, newest first.
                 items:
                   description: BindingTransition is one change of a binding.
                   properties:
@@ -206,14 +208,15 @@ spec:
                       description: by is the user who caused the change.
                       type: string
                     epoch:
-                      description: epoch after the change.
+                      description: epoch is the epoch after the change.
                       format: int64
                       type: integer
                     owner:
-                      description: owner after the change; empty if free.
+                      description: owner is the owner after the change. It is empty
+                        if the binding became free.
                       type: string
                     phase:
-                      description: phase after the change.
+                      description: phase is the phase after the change.
                       enum:
                       - Free
                       - Pending
@@ -222,10 +225,10 @@ spec:
                       - Contended
                       type: string
                     reason:
-                      description: reason for the change.
+                      description: reason explains the change.
                       type: string
                     time:
-                      description: time of the change.
+                      description: time is when the change was made.
                       format: date-time
                       type: string
                   required:

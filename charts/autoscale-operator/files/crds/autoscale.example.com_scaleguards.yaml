@@ -33,9 +33,9 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          ScaleGuard lists the Deployments of a namespace whose replica count only the operator may change.
-          The admission policies that refuse other changes read it. The operator creates it from the
-          ScaleBindings, and again if it is deleted.
+          ScaleGuard lists the Deployments in a namespace whose replica count only the operator may change.
+          The guard's admission policies read it. The operator derives it from the ScaleBindings and
+          recreates it if it is deleted.
         properties:
           apiVersion:
             description: |-
@@ -55,7 +55,7 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec is the list.
+            description: spec lists the held Deployments.
             properties:
               count:
                 description: count is the number of Deployments in held.
@@ -65,9 +65,9 @@ spec:
                 type: integer
               held:
                 description: |-
-                  held has the Deployments and their AutoScalers, as "/web=/worker=queue/". The name of the
-                  AutoScaler is omitted if it is that of the Deployment. Names cannot contain "/" or "=", so
-                  "/web=" only finds that Deployment. The predecessor of a ScaleBinding follows its Deployment,
+                  held lists the Deployments and their AutoScalers, for example "/web=/worker=queue/". The
+                  AutoScaler's name is omitted if it matches the Deployment's. Names cannot contain "/" or "=", so
+                  "/web=" matches only that Deployment. The predecessor of a ScaleBinding follows its Deployment,
                   as in "/web=/web<hpa:frontend/".
                 maxLength: 350000
                 minLength: 1

@@ -51,11 +51,14 @@ Standard object metadata.
 {{- if ne (regexReplaceAll "[\\\\{} ]" $default "") "" }}{{ $default }}{{ end -}}
 {{- end -}}
 
-{{- /* What is not required is optional; only the first is worth a word. */ -}}
+{{- /* Fields are optional unless marked as required. Large bounds arrive in exponent notation. */ -}}
 {{- define "validation" -}}
 {{- $rules := list -}}
 {{- range .Validation -}}
 {{- if hasPrefix "Required" . }}{{ $rules = prepend $rules "required" -}}
+{{- else if regexMatch "^(Minimum|Maximum): [0-9.]+e[+][0-9]+$" (trim .) -}}
+{{- $bound := splitList ": " (trim .) -}}
+{{- $rules = append $rules (printf "%s: %.0f" (first $bound) (float64 (last $bound))) -}}
 {{- else if not (hasPrefix "Optional" .) }}{{ $rules = append $rules (markdownRenderFieldDoc . | trim) }}{{ end -}}
 {{- end -}}
 {{ $rules | join "<br />" | replace "\\{" "{" | replace "\\}" "}" }}
