@@ -32,18 +32,18 @@ func sourcesOf(a *v1alpha1.AutoScaler, profiles []*v1alpha1.MetricProfile) []Sou
 	available := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionMetricsAvailable)
 	seesPods := available == nil || available.Reason != v1alpha1.ReasonPodsForbidden
 	sources := make([]Source, len(a.Spec.Metrics))
-	for i := range a.Spec.Metrics {
+	for i, profile := range profiles {
 		m := &a.Spec.Metrics[i]
 		sources[i] = Source{Metric: m.Name, Description: describeSource(m)}
-		if profiles[i] == nil {
+		if profile == nil {
 			continue
 		}
 		render := spec.MetricQuery
-		if profiles[i].Spec.PerPod != nil && seesPods {
+		if profile.Spec.PerPod != nil && seesPods {
 			render = spec.PodQuery
 		}
 		// The condition MetricsAvailable tells why a query cannot be rendered.
-		if q, err := render(a, i, profiles[i]); err == nil {
+		if q, err := render(a, i, profile); err == nil {
 			sources[i].Query = strings.TrimSpace(q.Load)
 		}
 	}

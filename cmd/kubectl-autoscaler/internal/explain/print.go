@@ -91,7 +91,7 @@ func (v *View) printDecision(out io.Writer, now time.Time) {
 	}
 	fmt.Fprintf(out, "\nThe last decision, in the status for %s: %s\n\n", duration.HumanDuration(now.Sub(d.Time.Time)), cli.Escape(v.decisionSummary()))
 	w := tabwriter.NewWriter(out, 0, 8, 3, ' ', 0)
-	fmt.Fprintln(w, "  \t\tREPLICAS\tAFTER\tWITHIN\tAFTER\tAFTER\t")
+	fmt.Fprintln(w, "  \t\tREPLICAS\tAFTER\tWITHIN\tAFTER\tAFTER\t") //nolint:dupword // the first line of two columns' headings
 	fmt.Fprintf(w, "  METRIC\tSAMPLE\tNEEDED\tTOLERANCE\t%d TO %d\tWINDOW\tSTEPS\tLIMITED BY\n", d.MinReplicas, d.MaxReplicas)
 	for i := range d.Metrics {
 		m := &d.Metrics[i]
