@@ -10,8 +10,7 @@ GO ?= go
 # Compiling is faster without information for debuggers. Stack traces do not need it.
 export GOFLAGS := -gcflags=all=-dwarf=false $(shell $(GO) env GOFLAGS)
 
-# Tools live in modules of their own, so that the product's go.mod holds only
-# what the product imports.
+# Tools live in modules of their own, so that their dependencies stay out of the product's go.mod.
 CONTROLLER_GEN := $(GO) tool -modfile=test/tools/generate/go.mod controller-gen
 CRD_REF_DOCS := $(GO) tool -modfile=test/tools/generate/go.mod crd-ref-docs
 GOLANGCI_LINT := $(GO) tool -modfile=test/tools/lint/go.mod golangci-lint
@@ -29,7 +28,7 @@ BURST ?= 10000
 WORKLOADS ?= 2000
 # A folder with recorded loads for the scoreboard.
 TRACES ?=
-# The chart's values for `make run`, as a file; by default Prometheus is at 127.0.0.1:9090.
+# The chart's values, as a file. By default `make run` expects Prometheus at 127.0.0.1:9090.
 VALUES ?=
 # Name, version and platforms of the image, as linux/amd64,linux/arm64.
 IMAGE ?= registry.example.com/platform/autoscale-operator
@@ -108,15 +107,32 @@ program:
 	@CGO_ENABLED=0 GOAMD64=v1 GOARM64=v8.0 GOEXPERIMENT= GOFLAGS=-mod=readonly GOWORK=off \
 		$(GO) build -trimpath -buildvcs=false -ldflags='-s -w -X main.version=$(VERSION)' -o $(OUTPUT) ./cmd/$(PROGRAM)
 
-.PHONY: image
-image: comma := ,
-image: platforms = $(subst $(comma), ,$(PLATFORMS))
-image: ## Make the operator's image, bin/image.tar, without Docker. PLATFORMS=linux/amd64,linux/arm64, VERSION=v0.1.0.
-	@for platform in $(platforms); do \
+comma := ,
+IMAGE_PLATFORMS = $(subst $(comma), ,$(PLATFORMS))
+IMAGE_PROGRAMS = $(IMAGE_PLATFORMS:%=$(CURDIR)/bin/image/%/manager)
+
+.PHONY: image-programs
+image-programs:
+	@for platform in $(IMAGE_PLATFORMS); do \
 		echo "image: building the operator for $$platform (the first time takes minutes)"; \
 		$(MAKE) program PROGRAM=manager GOOS=$${platform%/*} GOARCH=$${platform#*/} OUTPUT=bin/image/$$platform/manager; done
-	@$(GO) run -C test/tools/image . --name=$(IMAGE):$(VERSION) --output=$(CURDIR)/bin/image.tar \
-		$(platforms:%=$(CURDIR)/bin/image/%/manager)
+
+.PHONY: image
+image: image-programs ## Make the operator's image, bin/image.tar, without Docker. PLATFORMS=linux/amd64,linux/arm64, VERSION=v0.1.0.
+	@$(GO) run -C test/tools/image . --name=$(IMAGE):$(VERSION) --output=$(CURDIR)/bin/image.tar $(IMAGE_PROGRAMS)
+
+.PHONY: deploy
+deploy: ## Build and push the image, and install the chart in the current cluster. IMAGE=registry/name, VALUES=file, PLATFORMS=.
+	$(if $(filter file,$(origin IMAGE)),$(error set IMAGE to a repository that you can push to and your cluster can pull from, as in make deploy IMAGE=registry/name))
+	$(if $(findstring :,$(notdir $(IMAGE))),$(error IMAGE must have no tag or digest; set the tag with VERSION=))
+	@$(MAKE) image-programs
+	@echo "deploy: pushing $(IMAGE):$(VERSION)"
+	@digest=$$($(GO) run -C test/tools/image . --push --name='$(IMAGE):$(VERSION)' $(IMAGE_PROGRAMS)); \
+		helm=$$(command -v helm || $(CLUSTER) build --tools=helm4); \
+		echo "deploy: installing the chart with $(IMAGE)@$$digest"; \
+		"$$helm" upgrade --install autoscale-operator charts/autoscale-operator \
+			--namespace=autoscale-operator-system --create-namespace --wait --reset-then-reuse-values \
+			$(if $(VALUES),--values='$(VALUES)') --set-string='image.repository=$(IMAGE),image.tag=$(VERSION)' --set-string="image.digest=$$digest"
 
 .PHONY: install-manifest
 install-manifest: ## Write the chart as one manifest for kubectl, bin/install.yaml. VALUES=file is as for helm install.

@@ -1,10 +1,9 @@
-// Command image wraps static programs in a container image, without Docker and without a
-// registry:
+// Command image wraps static programs in a container image, without Docker:
 //
 //	go run -C test/tools/image . --name=registry.example.com/shop:v1 --output=/tmp/shop.tar /tmp/amd64/shop /tmp/arm64/shop
 //
 // Each program is the image of its architecture. One is written as `docker save` does, several
-// as an OCI layout. The same programs give the same bytes.
+// as an OCI layout. The same programs give the same bytes. With --push the image goes to its registry.
 package main
 
 import (
@@ -46,6 +45,7 @@ func main() {
 	log.SetPrefix("image: ")
 	reference := flag.String("name", "", "the image's name and tag")
 	output := flag.String("output", "", "the archive to write")
+	pushes := flag.Bool("push", false, "push the image instead of writing an archive, and print its digest")
 	labels := map[string]string{}
 	flag.Func("label", "a label as key=value; may be repeated", func(label string) error {
 		key, value, _ := strings.Cut(label, "=")
@@ -53,6 +53,14 @@ func main() {
 		return nil
 	})
 	flag.Parse()
+	if *pushes {
+		digest, err := push(*reference, labels, flag.Args())
+		if err != nil {
+			log.Fatal(err)
+		}
+		fmt.Fprintln(os.Stdout, digest)
+		return
+	}
 	if err := write(*output, *reference, labels, flag.Args()); err != nil {
 		log.Fatal(err)
 	}
@@ -63,23 +71,12 @@ func write(output, reference string, labels map[string]string, programs []string
 	if err != nil {
 		return err
 	}
-	if len(programs) == 0 {
-		return errors.New("no program is given")
+	index, images, err := assemble(labels, programs)
+	if err != nil {
+		return err
 	}
-	index := mutate.IndexMediaType(empty.Index, types.OCIImageIndex)
-	var image v1.Image
-	for _, program := range programs {
-		if image, err = wrap(program, labels); err != nil {
-			return fmt.Errorf("%s: %w", program, err)
-		}
-		config, err := image.ConfigFile()
-		if err != nil {
-			return err
-		}
-		index = mutate.AppendManifests(index, mutate.IndexAddendum{Add: image, Descriptor: v1.Descriptor{Platform: config.Platform()}})
-	}
-	if len(programs) == 1 {
-		return tarball.WriteToFile(output, tag, image)
+	if len(images) == 1 {
+		return tarball.WriteToFile(output, tag, images[0])
 	}
 	dir, err := os.MkdirTemp("", "image-")
 	if err != nil {
@@ -99,6 +96,28 @@ func write(output, reference string, labels map[string]string, programs []string
 		return err
 	}
 	return os.WriteFile(output, pack(files...), 0o644)
+}
+
+// assemble returns the image of each program, and an index of them all.
+func assemble(labels map[string]string, programs []string) (v1.ImageIndex, []v1.Image, error) {
+	if len(programs) == 0 {
+		return nil, nil, errors.New("no program is given")
+	}
+	index := mutate.IndexMediaType(empty.Index, types.OCIImageIndex)
+	var images []v1.Image
+	for _, program := range programs {
+		image, err := wrap(program, labels)
+		if err != nil {
+			return nil, nil, fmt.Errorf("%s: %w", program, err)
+		}
+		config, err := image.ConfigFile()
+		if err != nil {
+			return nil, nil, err
+		}
+		index = mutate.AppendManifests(index, mutate.IndexAddendum{Add: image, Descriptor: v1.Descriptor{Platform: config.Platform()}})
+		images = append(images, image)
+	}
+	return index, images, nil
 }
 
 // wrap returns an image that runs the program. What all images have is a layer of its own.
