@@ -39,7 +39,10 @@ type dateParser struct {
 	hasClock             bool
 	hour, minute, second int
 	microsecond          int
-	zone                 zone
+	// halfOfDay is the number of hours that a.m. or p.m. adds. East Asian languages put it before the time.
+	halfOfDay    int
+	hasHalfOfDay bool
+	zone         zone
 }
 
 // parseDate reads a date with an optional time of day and zone.
@@ -54,6 +57,12 @@ func parseDate(text string) (stamp, bool) {
 			return stamp{}, false
 		}
 	}
+	if p.hasHalfOfDay {
+		if !p.hasClock || p.hour > 12 {
+			return stamp{}, false
+		}
+		p.hour = p.hour%12 + p.halfOfDay
+	}
 	s := stamp{days: p.days(), zone: p.zone, hasClock: p.hasClock}
 	clock := time.Duration(p.hour)*time.Hour + time.Duration(p.minute)*time.Minute + time.Duration(p.second)*time.Second
 	s.clock = clock.Microseconds() + int64(p.microsecond)
@@ -65,6 +74,9 @@ func (p *dateParser) tokenize(text string) bool {
 	// JavaScript and Java append the zone's name to the offset.
 	if i := strings.IndexAny(text, "(["); i > 0 && strings.Contains(text[:i], ":") && strings.ContainsAny(text[strings.Index(text, ":"):i], "+-Z") {
 		text = text[:i]
+	}
+	if strings.Contains(text, ".μ") {
+		text = greekHalvesOfDay.Replace(text)
 	}
 	var separator rune
 	for text != "" {
@@ -93,6 +105,9 @@ func (p *dateParser) tokenize(text string) bool {
 	return true
 }
 
+// greekHalvesOfDay makes one word of each abbreviation, because their letters alone are ambiguous.
+var greekHalvesOfDay = strings.NewReplacer("π.μ", "πμ", "μ.μ", "μμ")
+
 func countLetters(text string) int {
 	if i := strings.IndexFunc(text, func(r rune) bool { return !unicode.IsLetter(r) }); i >= 0 {
 		return i
@@ -111,6 +126,19 @@ func (p *dateParser) nextNumber(separators string) (token, bool) {
 		return p.next(), true
 	}
 	return token{}, false
+}
+
+// nextNumberAfter consumes the next two tokens if they are one of the words and a number of up to two digits.
+func (p *dateParser) nextNumberAfter(words map[string]bool) (token, bool) {
+	if p.index+1 >= p.count || p.tokens[p.index].isNumber() || !words[p.tokens[p.index].text] {
+		return token{}, false
+	}
+	t := p.tokens[p.index+1]
+	if !t.isNumber() || len(t.text) > 2 || t.separator != ' ' && t.separator != 0 {
+		return token{}, false
+	}
+	p.index += 2
+	return t, true
 }
 
 func (p *dateParser) hasDate() bool { return p.partCount == 3 || p.partCount == 2 && p.month > 0 }
@@ -145,6 +173,10 @@ func (p *dateParser) readClock(first token) bool {
 	p.hour = first.number()
 	separators := ":.-"
 	for count = 1; count < len(fields); count++ {
+		if t, ok := p.nextNumberAfter(clockWords[count-1]); ok {
+			*fields[count] = t.number()
+			continue
+		}
 		t, ok := p.nextNumber(separators)
 		if !ok {
 			break
@@ -201,19 +233,12 @@ func (p *dateParser) readWord(text string) bool {
 		p.month = month
 		return true
 	}
-	switch word {
-	case "am", "a":
-		return p.readHalfOfDay(0)
-	case "pm", "p":
-		return p.readHalfOfDay(12)
+	if hours, ok := halvesOfDay[word]; ok {
+		p.halfOfDay, p.hasHalfOfDay = hours, true
+		// Before the time, "am" and "a" are German and Spanish prepositions.
+		return p.hasClock || word[0] >= utf8.RuneSelf
 	}
 	return fillers[word]
-}
-
-func (p *dateParser) readHalfOfDay(hours int) bool {
-	isValid := p.hasClock && p.hour <= 12
-	p.hour = p.hour%12 + hours
-	return isValid
 }
 
 // readZone reads an abbreviation. A numeric offset takes precedence.

@@ -21,9 +21,10 @@ type layout struct {
 }
 
 var (
-	errEmpty     = errors.New("is empty: lines of a time and a value are expected, or the JSON of a range query")
-	errNoRows    = errors.New("has no rows with a time and a value, such as 2026-11-27T08:00:00Z,900")
-	errOneColumn = errors.New("has one column; a time and a value are expected, separated by a comma, a semicolon or a tab")
+	errEmpty      = errors.New("is empty: lines of a time and a value are expected, or the JSON of a range query")
+	errNoRows     = errors.New("has no rows with a time and a value, such as 2026-11-27T08:00:00Z,900")
+	errTransposed = errors.New("has the times side by side; transpose the table, so that each time has a row")
+	errOneColumn  = errors.New("has one column; a time and a value are expected, separated by a comma, a semicolon or a tab")
 )
 
 // detectLayout finds the table in the first lines of a file.
@@ -133,6 +134,9 @@ func (s *sample) layout() (*layout, error) {
 	if s.score() == 0 {
 		return nil, errOneColumn
 	}
+	if line := s.findRowOfTimes(); line > 0 {
+		return nil, &PositionError{Line: line, Err: errTransposed}
+	}
 	l := &layout{separator: s.separator, time: s.findTimeColumn(width)}
 	var err error
 	if l.skipLines, err = s.firstDataRow(&l.time); err != nil {
@@ -147,6 +151,22 @@ func (s *sample) layout() (*layout, error) {
 		}
 	}
 	return l, nil
+}
+
+// findRowOfTimes returns the line that has three or more times with a number below each, or 0.
+func (s *sample) findRowOfTimes() int {
+	for line := 1; line < len(s.rows); line++ {
+		times := 0
+		for i, cell := range s.rows[line-1] {
+			if kindOf(cellAt(s.rows[line], i)) == kindNumber && kindOf(cell) == kindDateTime {
+				times++
+			}
+		}
+		if times >= 3 {
+			return line
+		}
+	}
+	return 0
 }
 
 // firstDataRow returns the first row with a time and a number. The rows right above it are data too if they have a

@@ -82,8 +82,21 @@ func (t *Table) detectFormat(ctx context.Context) error {
 	if t.layout, err = detectLayout(lines); err != nil {
 		return err
 	}
+	t.warnOfRelativeTimes()
 	t.survey, err = t.surveyRows(ctx)
 	return err
+}
+
+// warnOfRelativeTimes warns if the time column is doubtful, because any small numbers can pass for relative times.
+func (t *Table) warnOfRelativeTimes() {
+	column := &t.layout.time
+	name := cellAt(t.layout.header, column.index)
+	switch {
+	case column.ignoresDates:
+		t.warnf(`"%s" is read as the time from the start, and the dates are ignored; if it is the time of day, write it as 09:30`, Excerpt(name))
+	case column.isRelative && name != "" && !isTimeName(name) && secondsOf(name) == 0:
+		t.warnf(`no column has dates or is named like a time, so "%s" is read as the time from the start; if it is not, add a column "time"`, Excerpt(name))
+	}
 }
 
 // Close removes the temporary copy of a pipe, if there is one.

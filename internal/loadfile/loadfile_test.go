@@ -95,6 +95,7 @@ func TestLayout(t *testing.T) {
 		"remarks and labels":              "time,instance,value,remarks\n@1,10.0.0.1:80,990,\n@2,10.0.0.1:80,1030.5,\"deploy,\nslow\"\n@3,10.0.0.1:80,1060,ok\n",
 		"the time in two spellings":       "timestamp,date,value\n1773478800,@1,990\n1773478860,@2,1030.5\n1773478920,@3,1060\n",
 		"date and time in two columns":    "Datum;Uhrzeit;Wert\n14.03.2026;09:00;990\n14.03.2026;09:01;1030,5\n14.03.2026;09:02;1060\n",
+		"date, hour and minute":           "Date,Minute,Hour,Value\n2026-03-14,0,9,990\n2026-03-14,1,9,1030.5\n2026-03-14,2,9,1060\n",
 		"newest first":                    "@3,1060\n@2,1030.5\n@1,990\n",
 		"overlapping exports":             "@1,990\n@2,1030.5\n@2,1030.5\n@3,\n@3,1060\n",
 		"spreadsheet day numbers":         "46095.375,990\n46095.3756944444,1030.5\n46095.3763888889,1060\n",
@@ -123,6 +124,16 @@ func TestLayout(t *testing.T) {
 		require.NoError(t, err)
 		assert.Equal(t, []string{`load.csv: the column "pod" names several series, but all rows are read as one; export their sum instead`}, r.warnings)
 	})
+	for name, tc := range map[string]struct{ text, want string }{
+		"warns if the header names no time": {"rps,pods\n100,2\n200,3\n", `load.csv: no column has dates or is named like a time, so "rps" is read as the time from the start; if it is not, add a column "time"`},
+		"warns if the dates are not used":   {"date,time,v\n2026-03-14,900,5\n2026-03-14,930,7\n", `load.csv: "time" is read as the time from the start, and the dates are ignored; if it is the time of day, write it as 09:30`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r, err := read(t, tc.text)
+			require.NoError(t, err)
+			assert.Equal(t, []string{tc.want}, r.warnings)
+		})
+	}
 	t.Run("does not take bytes for the time", func(t *testing.T) {
 		r, err := read(t, "0,1500000000\n15,1520000000\n30,1580000000\n")
 		require.NoError(t, err)
@@ -145,6 +156,8 @@ func TestTimes(t *testing.T) {
 		"3/14/2026 9:05:00 PM", "3/14/2026, 9:05:00\u202fpm", "03/14/2026 9:05 p.m.", "14 Mar 2026 21:05:00", "14-MAR-26 21:05", "14. März 2026 um 21:05 Uhr",
 		"Mar 14, 2026 @ 21:05:00.000", "Saturday, March 14th, 2026 at 9:05 PM", "Sat, 14 Mar 2026 21:05:00 GMT", "Sat Mar 14 21:05:00 UTC 2026",
 		"Sat Mar 14 2026 22:05:00 GMT+0100 (Central European Standard Time)", "14/Mar/2026:21:05:00 +0000", "2026年3月14日 21:05",
+		"2026/3/14 下午 09:05:00", "2026. 3. 14 오후 9:05:00", "2026/03/14 午後9:05", "14/3/2026 9:05:00 μ.μ.", "14.03.2026 г. 21:05 ч.",
+		"2026-03-14 21 h 05", "14/03/2026 21h05", "2026年3月14日 21時05分00秒", "2026년 3월 14일 오후 9시 5분",
 		"1773522300", "1773522300.000", "1773522300000", "1773522300000000", "1773522300000000000", "1.7735223E+12", "1,773,522,300,000",
 	} {
 		t.Run("reads "+text, func(t *testing.T) {
@@ -166,6 +179,8 @@ func TestTimes(t *testing.T) {
 		"the flag sets the order":                   {"03/04/2026 09:00,1\n", []string{"--date-order=mdy"}, []string{"2026-03-04T09:00:00Z"}},
 		"the year is first":                         {"26-03-14 09:00,1\n", []string{"--date-order=ymd"}, []string{"2026-03-14T09:00:00Z"}},
 		"a written zone overrides the flag":         {"2026-03-14T09:00:00Z,1\n2026-03-14 09:30,1\n", []string{berlin}, []string{"2026-03-14T08:30:00Z", "2026-03-14T09:00:00Z"}},
+		"the hour has its own column":               {"Datum;Stunde;Wert\n14.03.2026;23;5\n15.03.2026;0;7\n", nil, []string{"2026-03-14T23:00:00Z", "2026-03-15T00:00:00Z"}},
+		"the half of the day comes first":           {"2026/3/14 上午 12:05,1\n2026/3/14 下午 12:05,2\n", nil, []string{"2026-03-14T00:05:00Z", "2026-03-14T12:05:00Z"}},
 		"the clocks are turned back": {
 			"2026-10-25 02:00,1\n2026-10-25 02:30,2\n2026-10-25 02:00,3\n2026-10-25 02:30,4\n2026-10-25 03:00,5\n", []string{berlin}, repeatedHour,
 		},
@@ -189,7 +204,7 @@ func TestValues(t *testing.T) {
 		"1,5E+03": "1500", "1e400": "+Inf", ".5": "0.5", "12.": "12", "+7": "7", "−7": "-7", "１２": "12",
 		"1.03K req/s": "1030", "1.03 K": "1030", "2 Mil": "2e+06", "1.2B ops/s": "1.2e+09", "57.5%": "57.5", "57,5 %": "57.5", "12 req/m": "12",
 		"512 B": "512", "1.5 KiB": "1536", "1.5 kB/s": "1500", "2 MB": "2e+06", "1Mi": "1.048576e+06", "250m": "0.25", "2 cores": "2",
-		"250 ms": "0.25", "250 µs": "0.00025", "1.5 min": "90",
+		"250 ms": "0.25", "250 µs": "0.00025", "1.5 min": "90", "1.2K reqps": "1200", "850 mps": "850", "2K opm": "2000", "3 kpps": "3000", "Err:502": "NaN",
 		"": "absent", "null": "absent", "undefined": "absent", "N/A": "absent", "-": "absent", "NaN": "NaN", "#DIV/0!": "NaN", "#N/A": "NaN", "+Inf": "+Inf",
 	} {
 		t.Run("reads "+text, func(t *testing.T) {
@@ -206,6 +221,8 @@ func TestValues(t *testing.T) {
 		"a later row shows a decimal comma":       {"0;1.234\n15;2,5\n", nil, []string{"1234", "2.5"}},
 		"a later row shows a decimal point":       {"0;1.234\n15;2.5\n", nil, []string{"1.234", "2.5"}},
 		"a comma-separated file has points":       {"0,1.234\n15,2.500\n", nil, []string{"1.234", "2.5"}},
+		"so has one with the month first":         {"3/14/26 9:00,1.234\n3/14/26 9:01,0\n", nil, []string{"1.234", "0"}},
+		"a prefix shows that it is a fraction":    {"0,990\n15,1.234 K\n", nil, []string{"990", "1234"}},
 		"the flag sets the decimal separator":     {"0,\"1,234\"\n15,990\n", []string{"--decimal-separator=point"}, []string{"1234", "990"}},
 		"the prefix changes from one row to next": {"0,990 req/s\n15,1.03K req/s\n30,0\n", nil, []string{"990", "1030", "0"}},
 		"the first values are missing":            {"time,value\n0,\n15\n30,4\n", nil, []string{"absent", "absent", "4"}},
@@ -240,35 +257,38 @@ func TestValues(t *testing.T) {
 
 func TestErrors(t *testing.T) {
 	for name, tc := range map[string]struct{ text, flag, want string }{
-		"day or month":              {"t,v\n03/04/2026 09:00,1\n04/04/2026 09:00,1\n", "", ":2:1: has the time \"03/04/2026 09:00\", and no row shows the order of day and month; pass --date-order dmy to read it as April 3, 2026, or --date-order mdy to read it as March 4, 2026"},
-		"day or month, with dots":   {"03.04.2026 09:00,1\n", "", "--date-order"},
-		"day or year":               {"26-03-14 09:00,1\n", "", "--date-order ymd to read it as March 14, 2026"},
-		"both orders":               {"13/03/2026 09:00,1\n14/03/2026 09:00,1\n03/15/2026 09:00,1\n", "", ":3:1: has the time \"03/15/2026 09:00\", which is not a date in the order dmy"},
-		"thousands or a fraction":   {"0,990\n15,\"1,030\"\n", "", ":2:4: has the value \"1,030\", and no row shows its decimal separator; pass --decimal-separator point to read it as 1030, or --decimal-separator comma to read it as 1.030"},
-		"the same with a point":     {"0;1.030\n", "", "--decimal-separator"},
-		"the wrong separator":       {"0;1.5\n", "--decimal-separator=comma", "which is not a number with --decimal-separator comma"},
-		"an unquoted comma":         {"time,value\n0,990\n15,1,030\n", "", ":3:6: has 3 fields where the table has 2"},
-		"an unknown unit":           {"0,1.2 Mio\n", "", "whose unit is not known"},
-		"two units":                 {"0,1.2M\n15,1.2B\n", "", `:2:4: has the value "1.2B", whose unit differs from that of "1.2M"`},
-		"a word in the first row":   {"t,v\n0,about 1\n15,2\n30,3\n", "", `:2:3: has the value "about 1"`},
-		"only words":                {"2026-03-14 09:00,high\n", "", `:1:18: has the value "high"`},
-		"a typo in the first time":  {"t,v\n2026-13-14 09:00,1\n2026-03-14 09:01,1\n2026-03-14 09:02,1\n", "", `:2:1: has the time "2026-13-14 09:00"`},
-		"a typo in the last time":   {"2026-03-14 09:00,1\n2026-03-14 09:01,1\n2026-03-14 29:02,1\n", "", `:3:1: has the time "2026-03-14 29:02"`},
-		"a total between the rows":  {"0,1\nTotal,1\n15,2\n", "", `:2:1: has the time "Total"`},
-		"no year":                   {"1,03/14 09:00,5\n2,03/14 09:01,6\n", "", `:1: has the time "03/14 09:00"; write a date with its year`},
-		"no date":                   {"09:00,5\n09:01,6\n", "", `:1: has the time "09:00"`},
-		"an ambiguous zone":         {"2026-03-14 09:00 IST,1\n", "", "IST does not identify a time zone; pass one with --timezone"},
-		"a time that is skipped":    {"2026-03-29 02:30,1\n", "--timezone=Europe/Berlin", "which the clocks of Europe/Berlin skip"},
-		"a time twice":              {"2026-10-25 02:00,1\n2026-10-25 02:00,2\n", "", ":2: has the time 2026-10-25T02:00:00Z of line 1 again, with another value"},
-		"two units of time":         {"10,1\n1790000000,1\n", "", ":2: the time 2026-09-21T14:13:20Z is 20717 days after that of line 1"},
-		"several series":            {"time,a,b\n0,5,\n15,5,7\n", "", "has several columns of values: 2 (a), 3 (b)"},
-		"one column":                {"10\n20\n", "", "has one column"},
-		"only a header":             {"time,value\n", "", "has no rows"},
-		"no values":                 {"time,value\n0,\n15,\n", "", "has times but no values"},
-		"nothing":                   {"\ufeff", "", "is empty"},
-		"a workbook":                {"PK\x03\x04\x14\x00", "", "save the sheet as CSV"},
-		"too many columns":          {"10" + strings.Repeat(",1", 1000), "", "has 1001 columns"},
-		"a quote that never closes": {"0,1,a\n15,2,\"b\n30,3,c\n", "", "extraneous or missing"},
+		"day or month":               {"t,v\n03/04/2026 09:00,1\n04/04/2026 09:00,1\n", "", ":2:1: has the time \"03/04/2026 09:00\", and no row shows the order of day and month; pass --date-order dmy to read it as April 3, 2026, or --date-order mdy to read it as March 4, 2026"},
+		"day or month, with dots":    {"03.04.2026 09:00,1\n", "", "--date-order"},
+		"day or year":                {"26-03-14 09:00,1\n", "", "--date-order ymd to read it as March 14, 2026"},
+		"both orders":                {"13/03/2026 09:00,1\n14/03/2026 09:00,1\n03/15/2026 09:00,1\n", "", ":3:1: has the time \"03/15/2026 09:00\", which is not a date in the order dmy"},
+		"thousands or a fraction":    {"0,990\n15,\"1,030\"\n", "", ":2:4: has the value \"1,030\", and no row shows its decimal separator; pass --decimal-separator point to read it as 1030, or --decimal-separator comma to read it as 1.030"},
+		"the same with a point":      {"0;1.030\n", "", "--decimal-separator"},
+		"points after German dates":  {"14.03.2026 09:00,1.200\n14.03.2026 09:01,1.300\n", "", "--decimal-separator comma to read it as 1200"},
+		"points among whole numbers": {"0,1.200\n15,950\n", "", "--decimal-separator comma to read it as 1200"},
+		"the times in a row":         {"Time,2026-03-14 09:00,2026-03-14 09:01,2026-03-14 09:02\nweb,5,6,7\n", "", ":1: has the times side by side; transpose the table"},
+		"the wrong separator":        {"0;1.5\n", "--decimal-separator=comma", "which is not a number with --decimal-separator comma"},
+		"an unquoted comma":          {"time,value\n0,990\n15,1,030\n", "", ":3:6: has 3 fields where the table has 2"},
+		"an unknown unit":            {"0,1.2 Mio\n", "", "whose unit is not known"},
+		"two units":                  {"0,1.2M\n15,1.2B\n", "", `:2:4: has the value "1.2B", whose unit differs from that of "1.2M"`},
+		"a word in the first row":    {"t,v\n0,about 1\n15,2\n30,3\n", "", `:2:3: has the value "about 1"`},
+		"only words":                 {"2026-03-14 09:00,high\n", "", `:1:18: has the value "high"`},
+		"a typo in the first time":   {"t,v\n2026-13-14 09:00,1\n2026-03-14 09:01,1\n2026-03-14 09:02,1\n", "", `:2:1: has the time "2026-13-14 09:00"`},
+		"a typo in the last time":    {"2026-03-14 09:00,1\n2026-03-14 09:01,1\n2026-03-14 29:02,1\n", "", `:3:1: has the time "2026-03-14 29:02"`},
+		"a total between the rows":   {"0,1\nTotal,1\n15,2\n", "", `:2:1: has the time "Total"`},
+		"no year":                    {"1,03/14 09:00,5\n2,03/14 09:01,6\n", "", `:1: has the time "03/14 09:00"; write a date with its year`},
+		"no date":                    {"09:00,5\n09:01,6\n", "", `:1: has the time "09:00"`},
+		"an ambiguous zone":          {"2026-03-14 09:00 IST,1\n", "", "IST does not identify a time zone; pass one with --timezone"},
+		"a time that is skipped":     {"2026-03-29 02:30,1\n", "--timezone=Europe/Berlin", "which the clocks of Europe/Berlin skip"},
+		"a time twice":               {"2026-10-25 02:00,1\n2026-10-25 02:00,2\n", "", ":2: has the time 2026-10-25T02:00:00Z of line 1 again, with another value"},
+		"two units of time":          {"10,1\n1790000000,1\n", "", ":2: the time 2026-09-21T14:13:20Z is 20717 days after that of line 1"},
+		"several series":             {"time,a,b\n0,5,\n15,5,7\n", "", "has several columns of values: 2 (a), 3 (b)"},
+		"one column":                 {"10\n20\n", "", "has one column"},
+		"only a header":              {"time,value\n", "", "has no rows"},
+		"no values":                  {"time,value\n0,\n15,\n", "", "has times but no values"},
+		"nothing":                    {"\ufeff", "", "is empty"},
+		"a workbook":                 {"PK\x03\x04\x14\x00", "", "save the sheet as CSV"},
+		"too many columns":           {"10" + strings.Repeat(",1", 1000), "", "has 1001 columns"},
+		"a quote that never closes":  {"0,1,a\n15,2,\"b\n30,3,c\n", "", "extraneous or missing"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := read(t, tc.text, strings.Fields(tc.flag)...)

@@ -33,7 +33,13 @@ var months = func() map[string]int {
 // fillers are the words of a date that say nothing about the time.
 var fillers = setOf(`mon tue tues wed thu thur thurs fri sat sun monday tuesday wednesday thursday friday saturday sunday
 	mo di mi do fr sa so montag dienstag mittwoch donnerstag freitag samstag sonntag
-	st nd rd th of at t m um uhr de à kl klo 年 月 日 년 월 일`)
+	st nd rd th of at t m um uhr de à kl klo 年 月 日 년 월 일 г ч h 時 时 시 min 分 분 s 秒 초`)
+
+// clockWords follow the hour and the minute in place of a colon, as in "21 h 05".
+var clockWords = [...]map[string]bool{setOf("h 時 时 시"), setOf("min 分 분")}
+
+// halvesOfDay has the hours that the words for a.m. and p.m. add.
+var halvesOfDay = map[string]int{"am": 0, "a": 0, "πμ": 0, "上午": 0, "午前": 0, "오전": 0, "pm": 12, "p": 12, "μμ": 12, "下午": 12, "午後": 12, "오후": 12}
 
 // zoneHours has the abbreviations that mean one offset. Others, such as CST and IST, need --timezone.
 var zoneHours = map[string]int{
@@ -43,7 +49,7 @@ var zoneHours = map[string]int{
 
 var (
 	timeWords = setOf(`time timestamp datetime date ts t ds epoch unix unixtime zeit zeitstempel zeitpunkt datum uhrzeit
-		heure horodatage fecha hora ora tijd 时间 時間 日時 время second seconds minute minutes hour hours`)
+		heure horodatage fecha hora ora tijd 时间 時間 日時 время second seconds minute minutes hour hours stunde`)
 	timeQualifiers = setOf("utc gmt local iso stamp start end elapsed in s sec ms millis milliseconds us ns min h")
 	// seriesWords name a column that tells the series of a row.
 	seriesWords = setOf("series metric name field label target pod instance host job service deployment")

@@ -191,7 +191,7 @@ func (n number) ambiguityError() error {
 		strings.TrimSuffix(withPoint, "."), strings.TrimSuffix(withComma, "."))
 }
 
-// parseWord reads the cells that have no digits: marks for a missing value, NaN, infinity and spreadsheet errors.
+// parseWord reads the cells that are not numbers: marks for a missing value, NaN, infinity and spreadsheet errors.
 func parseWord(text string) (Cell, bool) {
 	if text != "" && isDigit(text[0]) {
 		return Cell{}, false
@@ -206,7 +206,8 @@ func parseWord(text string) (Cell, bool) {
 	case "-inf", "-infinity", "-∞":
 		return Cell{Value: math.Inf(-1)}, true
 	}
-	if isSpreadsheetError := text[0] == '#' && text == strings.ToUpper(text) && (len(text) == 1 || !isDigit(text[1])); isSpreadsheetError {
+	isSpreadsheetError := text[0] == '#' && text == strings.ToUpper(text) && (len(text) == 1 || !isDigit(text[1]))
+	if isSpreadsheetError || strings.HasPrefix(text, "Err:") { // the latter is LibreOffice's
 		return Cell{Value: math.NaN()}, true
 	}
 	return Cell{}, false

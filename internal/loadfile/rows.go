@@ -82,18 +82,22 @@ type rowReader struct {
 	columns []int
 	times   timeReader
 	values  []valueReader
-	// isCommaSeparated is true if the file has the format in which programs write 1.234 for a fraction.
-	isCommaSeparated bool
-	row              Row
+	// prefersPoint is true if the file has the format in which programs write 1.234 for a fraction. A comma between
+	// the columns is not enough, because Google Sheets and LibreOffice use one in every locale.
+	prefersPoint bool
+	surveys      []columnSurvey
+	row          Row
 }
 
 func (t *Table) newRowReader(columns []int) *rowReader {
 	order := &t.survey.times.orders[t.survey.order]
+	isDayFirst := t.survey.times.dependsOnOrder && t.survey.order == indexOfDayFirst
 	reader := &rowReader{
-		columns:          columns,
-		times:            timeReader{order: t.survey.order, location: t.options.Location, isDescending: order.backward > order.forward},
-		isCommaSeparated: t.layout.separator == ',',
-		row:              Row{Cells: make([]Cell, len(columns))},
+		columns:      columns,
+		times:        timeReader{order: t.survey.order, location: t.options.Location, isDescending: order.backward > order.forward},
+		prefersPoint: t.layout.separator == ',' && !isDayFirst,
+		surveys:      t.survey.columns,
+		row:          Row{Cells: make([]Cell, len(columns))},
 	}
 	for _, column := range columns {
 		given := t.options.Decimal
@@ -109,7 +113,7 @@ func (reader *rowReader) read(r *records) (err error) {
 	}
 	for i, column := range reader.columns {
 		text, values := cellAt(r.cells, column), &reader.values[i]
-		if values.decimal == "" && reader.isCommaSeparated && strings.Contains(text, ".") && !strings.Contains(text, ",") {
+		if values.decimal == "" && reader.prefersPoint && reader.surveys[column].isFraction(text) {
 			values.decimal = Point
 		}
 		if reader.row.Cells[i], err = values.read(text); err != nil {
@@ -117,6 +121,16 @@ func (reader *rowReader) read(r *records) (err error) {
 		}
 	}
 	return nil
+}
+
+// isFraction reports whether a program would have meant a cell such as 1.200 as a fraction. Next to 950 it may be
+// 1200, unless it has a prefix, as in 1.200K.
+func (c *columnSurvey) isFraction(cell string) bool {
+	if !strings.Contains(cell, ".") || strings.Contains(cell, ",") {
+		return false
+	}
+	n, _ := splitNumber(cell)
+	return !c.hasWholeNumber || n.suffix != ""
 }
 
 // storedRows keeps rows in memory, in less space than a slice of Row takes.

@@ -20,6 +20,7 @@ type days [len(dateOrders)]int64
 
 const (
 	noDay            = -1
+	indexOfDayFirst  = 0
 	indexOfYearFirst = 2
 )
 

@@ -64,6 +64,8 @@ type timeSurvey struct {
 	conflicts [len(dateOrders)][len(dateOrders)]*PositionError
 	// isDashed is true if a date has dashes. With other separators, a year of two digits comes last by convention.
 	isDashed bool
+	// dependsOnOrder is true if a date is not the same in all orders, as only ISO dates and names of months are.
+	dependsOnOrder bool
 }
 
 type orderSurvey struct {
@@ -95,6 +97,7 @@ func (s *timeSurvey) add(r *records) {
 		o.previous = at
 	}
 	if d := r.stamp.days; d != sameDays(d[0]) {
+		s.dependsOnOrder = true
 		s.addConflicts(r)
 	}
 }
@@ -142,6 +145,8 @@ type columnSurvey struct {
 	numbers, texts int
 	// provesPoint and provesComma are true if a number is valid only with that decimal separator.
 	provesPoint, provesComma bool
+	// hasWholeNumber is true if a number other than 0 has nothing but digits.
+	hasWholeNumber bool
 	// rowNumbers counts the leading numbers that go up by one, from firstNumber.
 	rowNumbers, firstNumber int
 	firstText               string
@@ -161,6 +166,7 @@ func (c *columnSurvey) add(cell string) {
 		return
 	}
 	c.provesPoint, c.provesComma = c.provesPoint || !comma, c.provesComma || !point
+	c.hasWholeNumber = c.hasWholeNumber || cell != "0" && isDigits(cell)
 	if c.rowNumbers == c.numbers {
 		c.addRowNumber(cell)
 	}

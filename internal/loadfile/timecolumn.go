@@ -1,6 +1,7 @@
 package loadfile
 
 import (
+	"cmp"
 	"math"
 	"regexp"
 	"slices"
@@ -10,27 +11,37 @@ import (
 // timeColumn locates the time in a row.
 type timeColumn struct {
 	index int
-	// clockIndex is the column with the time of day if the date has its own, and otherwise -1.
-	clockIndex int
-	isNumeric  bool
-	scale      timeScale
+	// clock is empty unless the date has its own column. It then has the column with the time of day, or those with
+	// the hour, the minute and the second.
+	clock     []int
+	isNumeric bool
+	// isRelative is true if the times count from the start, and ignoresDates if the file has dates nevertheless.
+	isRelative, ignoresDates bool
+	scale                    timeScale
 }
 
-func (t *timeColumn) has(column int) bool { return column == t.index || column == t.clockIndex }
+func (t *timeColumn) has(column int) bool {
+	return column == t.index || slices.Contains(t.clock, column)
+}
 
 // cells returns the number of columns that the time takes.
-func (t *timeColumn) cells() int {
-	if t.clockIndex < 0 {
-		return 1
-	}
-	return 2
-}
+func (t *timeColumn) cells() int { return 1 + len(t.clock) }
 
 func (t *timeColumn) text(row []string) string {
-	if t.clockIndex < 0 {
+	if len(t.clock) == 0 {
 		return cellAt(row, t.index)
 	}
-	return strings.TrimSpace(cellAt(row, t.index) + " " + cellAt(row, t.clockIndex))
+	text := cellAt(row, t.index) + " " + cellAt(row, t.clock[0])
+	for _, column := range t.clock[1:] {
+		switch cell := cellAt(row, column); len(cell) {
+		case 0:
+		case 1:
+			text += ":0" + cell
+		default:
+			text += ":" + cell
+		}
+	}
+	return strings.TrimSpace(text)
 }
 
 // isIn reports whether a row has a time. Among dates, a bare number is not one.
@@ -52,11 +63,17 @@ func (t *timeColumn) hasValueBeside(row []string) bool {
 
 // applyUnit takes the unit of relative times from a header such as "minute" or "time_ms".
 func (t *timeColumn) applyUnit(name string) {
-	for _, word := range wordsOf(name) {
+	t.scale.unit = cmp.Or(secondsOf(name), t.scale.unit)
+}
+
+// secondsOf returns the length of the unit that a header names, or 0.
+func secondsOf(name string) float64 {
+	for _, word := range slices.Backward(wordsOf(name)) {
 		if u, ok := durations[word]; ok {
-			t.scale.unit = u.factor * math.Pow10(u.exponent)
+			return u.factor * math.Pow10(u.exponent)
 		}
 	}
+	return 0
 }
 
 // cellKind is what a cell looks like.
@@ -106,6 +123,8 @@ type columnSample struct {
 	filled  int
 	// isNamed is true if a cell names the time, and isLikeTime if one resembles a time that cannot be read.
 	isNamed, isLikeTime bool
+	// unit is the length in seconds of the unit in that name, or 0.
+	unit float64
 }
 
 func (s *sample) column(index int) *columnSample {
@@ -122,7 +141,9 @@ func (s *sample) column(index int) *columnSample {
 			c.numbers = append(c.numbers, value)
 		}
 		if kind == kindText || kind == kindClock {
-			c.isNamed = c.isNamed || isTimeName(cell)
+			if isTimeName(cell) {
+				c.isNamed, c.unit = true, secondsOf(cell)
+			}
 			c.isLikeTime = c.isLikeTime || likeTimePattern.MatchString(cell)
 		}
 	}
@@ -226,18 +247,41 @@ func (s *sample) findTimeColumn(width int) timeColumn {
 		columns[i] = s.column(i)
 		rows = max(rows, columns[i].filled-columns[i].counts[kindText])
 	}
-	clockIndex := slices.IndexFunc(columns, func(c *columnSample) bool { return c.kind(rows) == kindClock })
+	clock := findClock(columns, rows)
 	index := 0
 	for i, c := range columns {
-		if c.rank(rows, clockIndex >= 0) > columns[index].rank(rows, clockIndex >= 0) {
+		if c.rank(rows, clock != nil) > columns[index].rank(rows, clock != nil) {
 			index = i
 		}
 	}
 	best := columns[index]
-	t := timeColumn{index: index, clockIndex: -1, isNumeric: len(best.numbers) > 0 && best.kind(rows) >= kindNumber, scale: timeScale{unit: 1}}
+	t := timeColumn{index: index, isNumeric: len(best.numbers) > 0 && best.kind(rows) >= kindNumber, scale: timeScale{unit: 1}}
 	t.scale.isSerial = t.isNumeric && best.isSerial()
 	if best.kind(rows) == kindDate {
-		t.clockIndex = clockIndex
+		t.clock = clock
 	}
+	middle, _ := best.middle()
+	t.isRelative = t.isNumeric && !t.scale.isSerial && middle < minUnixSeconds
+	t.ignoresDates = t.isRelative && slices.ContainsFunc(columns, func(c *columnSample) bool { return c.kind(rows) == kindDate })
 	return t
+}
+
+// findClock returns the columns that may complete a date. See timeColumn.clock.
+func findClock(columns []*columnSample, rows int) []int {
+	if i := slices.IndexFunc(columns, func(c *columnSample) bool { return c.kind(rows) == kindClock }); i >= 0 {
+		return []int{i}
+	}
+	var clock []int
+	for _, field := range []struct{ unit, limit float64 }{{3600, 24}, {60, 59}, {1, 59}} {
+		isOutside := func(n float64) bool { return n < 0 || n > field.limit || n != math.Trunc(n) }
+		i := slices.IndexFunc(columns, func(c *columnSample) bool {
+			// A name without a unit, such as "Stunde" or "time", stands for the hour.
+			return c.isNamed && cmp.Or(c.unit, 3600) == field.unit && c.kind(rows) == kindNumber && !slices.ContainsFunc(c.numbers, isOutside)
+		})
+		if i < 0 {
+			break
+		}
+		clock = append(clock, i)
+	}
+	return clock
 }

@@ -40,6 +40,7 @@ var durations = map[string]unit{
 var counted = []string{
 	"%", "b", "byte", "bit", "bps", "core", "cpu", "vcpu", "hz",
 	"req", "request", "rps", "qps", "tps", "rpm", "query", "queries", "call", "hit", "op", "iops",
+	"reqps", "cps", "wps", "eps", "mps", "pps", "cpm", "opm", "wpm", // of older versions of Grafana
 	"evt", "event", "msg", "message", "rec", "record", "row", "job", "task", "item", "conn", "connection", "session", "user",
 }
 
