@@ -33,7 +33,7 @@ const example = `  # From an HPA in the cluster
   kubectl autoscaler handover --all -n production > drafts.yaml
   kubectl autoscaler handover -A > drafts.yaml
 
-  # From a file or a folder, without a cluster
+  # From a file, a folder or a kustomization, without a cluster
   kubectl autoscaler handover -f scaledobject.yaml --endpoint main > draft.yaml
   kubectl autoscaler handover -R -f deploy/ > drafts.yaml
 

@@ -210,7 +210,7 @@ func TestSeveralAutoscalers(t *testing.T) {
 		require.NoError(t, os.MkdirAll(filepath.Join(dir, "chart", "templates"), 0o700))
 		for name, text := range map[string]string{
 			"hpa.yaml": other, "old.yaml": hpaHead, "kustomization.yaml": "{resources: [hpa.yaml], patches: [{path: patch.yaml}]}",
-			"patch.yaml":       "{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: other}, spec: {maxReplicas: 5}}",
+			"patch.yaml":       "{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: other, namespace: production}, spec: {maxReplicas: 5}}",
 			"chart/Chart.yaml": "apiVersion: v2\nname: shop", "chart/values.yaml": "replicas: 2",
 			"chart/templates/hpa.yaml": "{{- if .Values.hpa }}" + hpaHead + "{{- end }}\n",
 		} {
@@ -221,7 +221,7 @@ func TestSeveralAutoscalers(t *testing.T) {
 
 		assert.Zero(t, code, advice)
 		assert.Equal(t, 1, strings.Count(out, "kind: AutoScaler"))
-		assert.Regexp(t, `(?s)not rendered: 2\n.*templates/hpa.yaml.*kustomization.yaml`, advice)
+		assert.Regexp(t, `not rendered: 1\n.*templates/hpa.yaml`, advice)
 	})
 	t.Run("fails if a part of the input is unreadable", func(t *testing.T) {
 		out, advice, code := run(t, other+"---\nkind: ScaledObject\n\tspec: [")

@@ -47,6 +47,9 @@ func (s source) String() string {
 	text := s.GetKind() + " " + strings.TrimPrefix(s.GetNamespace()+"/"+s.GetName(), "/")
 	if s.document != nil {
 		text = fmt.Sprintf("%s: %s", s.document.Position, text)
+		if origin := s.document.Origin; origin != nil {
+			text += " (as rendered by " + origin.Generator + ")"
+		}
 	}
 	return cli.Escape(strings.TrimSpace(text))
 }
@@ -103,7 +106,7 @@ func (o *options) read(ctx context.Context, args []string) (input, error) {
 	case wanted.name != "" && everything:
 		return input{}, errors.New("a name cannot be combined with --all or -A: leave one of them out")
 	case len(o.files) > 0:
-		return o.readFiles(wanted)
+		return o.readFiles(ctx, wanted)
 	case wanted.kind == "" && !everything && o.kube.ExplicitNamespace() == "":
 		return input{}, errors.New("specify what to replace: hpa/NAME, scaledobject/NAME, --all for the namespace, -A for the cluster, or -f FILENAME")
 	}
@@ -162,7 +165,7 @@ func list(ctx context.Context, reader client.Reader, namespace string, wanted se
 
 // readFiles sets a missing namespace only from -n. The context's namespace says nothing about where
 // Kustomize or Helm will put the object.
-func (o *options) readFiles(wanted selection) (input, error) {
+func (o *options) readFiles(ctx context.Context, wanted selection) (input, error) {
 	otherKinds := sets.New[string]()
 	keep := func(_, kind string) bool {
 		if !isAutoscaler("", kind) {
@@ -175,11 +178,10 @@ func (o *options) readFiles(wanted selection) (input, error) {
 		return input{}, err
 	}
 	set := reader.Read(o.files...)
-	kustomize.RemovePatches(&reader, set)
-	in := input{unreadable: messages(set.Errors), unrendered: messages(set.Notes)}
-	for _, file := range set.Kustomizations {
-		in.unrendered = append(in.unrendered, cli.Escape(file)+": its patches and namespace are not applied; to include them, pipe the output of kubectl kustomize to -f -")
+	if err := kustomize.Expand(ctx, &reader, set); err != nil {
+		return input{}, err
 	}
+	in := input{unreadable: messages(set.Errors), unrendered: messages(set.Notes)}
 	var others []string
 	for _, document := range set.Documents {
 		s := source{document.Object, document}

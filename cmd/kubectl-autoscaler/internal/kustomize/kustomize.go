@@ -27,6 +27,29 @@ type Build struct {
 // removes their files from set, and adds an error or a note for each that cannot be rendered.
 func Render(ctx context.Context, source *manifest.Source, set *manifest.Set) ([]Build, error) {
 	r := newRenderer(source, set)
+	if err := r.renderAll(ctx); err != nil {
+		return nil, err
+	}
+	r.remove(r.consumed)
+	return r.builds, nil
+}
+
+// Expand replaces the files of set's kustomizations by their output. If one cannot be rendered, its resources stay in
+// set as they are, with a note.
+func Expand(ctx context.Context, source *manifest.Source, set *manifest.Set) error {
+	r := newRenderer(source, set)
+	r.isLenient = true
+	if err := r.renderAll(ctx); err != nil {
+		return err
+	}
+	r.remove(r.rendered)
+	for _, b := range r.builds {
+		set.Documents = append(set.Documents, b.Documents...)
+	}
+	return nil
+}
+
+func (r *renderer) renderAll(ctx context.Context) error {
 	var queue []*kustomization
 	for _, k := range r.found {
 		if !k.isBase {
@@ -36,21 +59,19 @@ func Render(ctx context.Context, source *manifest.Source, set *manifest.Set) ([]
 	// A base comes last, and only if an overlay above it could not be rendered.
 	for ; len(queue) > 0; queue = queue[1:] {
 		if err := ctx.Err(); err != nil {
-			return nil, err
+			return err
 		}
 		if k := queue[0]; !r.done[k] && !r.process(k) {
 			queue = append(queue, k.bases...)
 		}
 	}
-	r.removePatches()
-	set.Documents = slices.DeleteFunc(set.Documents, func(d *manifest.Document) bool { return r.consumed[r.paths.real(d.File)] })
-	return r.builds, nil
+	return nil
 }
 
-// RemovePatches removes the patches of set's kustomizations from it, and renders nothing.
-func RemovePatches(source *manifest.Source, set *manifest.Set) {
-	r := newRenderer(source, set)
+// remove takes the documents of these files out of the set, and all patches.
+func (r *renderer) remove(files map[string]bool) {
 	r.removePatches()
+	r.set.Documents = slices.DeleteFunc(r.set.Documents, func(d *manifest.Document) bool { return files[r.paths.real(d.File)] })
 }
 
 type renderer struct {
@@ -63,13 +84,17 @@ type renderer struct {
 	consumed, broken map[string]bool
 	documents        map[string][]*manifest.Document
 	builds           []Build
+	// rendered has the consumed files that went into a build.
+	rendered map[string]bool
+	// isLenient turns the errors of kustomizations into notes.
+	isLenient bool
 }
 
 func newRenderer(source *manifest.Source, set *manifest.Set) *renderer {
 	r := &renderer{
 		loader: &loader{source: source, paths: newPaths(), byDir: map[string]*kustomization{}, mentions: map[string]bool{}},
 		set:    set, done: map[*kustomization]bool{},
-		consumed: map[string]bool{}, broken: map[string]bool{}, documents: map[string][]*manifest.Document{},
+		consumed: map[string]bool{}, rendered: map[string]bool{}, broken: map[string]bool{}, documents: map[string][]*manifest.Document{},
 	}
 	for _, file := range set.Kustomizations {
 		r.paths.isAbsolute = filepath.IsAbs(file)
@@ -125,7 +150,7 @@ func (r *renderer) skip(k *kustomization) {
 	}
 }
 
-const renderItYourself = "to check it, pipe the output of kubectl kustomize to -f -"
+const renderItYourself = "to include it, pipe the output of kubectl kustomize to -f -"
 
 func (r *renderer) consume(k *kustomization) {
 	for _, file := range k.resources {
@@ -146,6 +171,11 @@ func (r *renderer) build(k *kustomization, all []*kustomization) {
 	documents, err := r.render(k, all)
 	if err == nil {
 		r.builds = append(r.builds, Build{documents})
+		for _, part := range all {
+			for _, file := range part.resources {
+				r.rendered[file] = true
+			}
+		}
 		return
 	}
 	for _, part := range all {
@@ -162,10 +192,15 @@ func (r *renderer) note(k *kustomization, message string) {
 }
 
 func (r *renderer) fail(k *kustomization, message string) {
-	if !r.broken[k.file] {
-		r.broken[k.file] = true
-		r.set.Errors = append(r.set.Errors, manifest.ReadError{Position: manifest.Position{File: r.paths.shown(k.file)}, Message: message})
+	if r.broken[k.file] {
+		return
 	}
+	r.broken[k.file] = true
+	if r.isLenient {
+		r.note(k, message)
+		return
+	}
+	r.set.Errors = append(r.set.Errors, manifest.ReadError{Position: manifest.Position{File: r.paths.shown(k.file)}, Message: message})
 }
 
 // removePatches keeps a patch from being taken for a whole object.
@@ -184,11 +219,11 @@ func (r *renderer) removePatches() {
 	set.Documents = slices.DeleteFunc(set.Documents, func(d *manifest.Document) bool {
 		file := r.paths.real(d.File)
 		switch {
-		case d.Folder == "" || resources[file]:
+		case resources[file]:
 			return false
 		case patches[file]:
 			return true
-		case !r.isUnlistedPatch(d, file):
+		case d.Folder == "" || !r.isUnlistedPatch(d, file):
 			return false
 		}
 		set.Notes = append(set.Notes, manifest.ReadError{Position: d.Position, Message: "this looks like a patch, but no kustomization lists it, so it was skipped"})

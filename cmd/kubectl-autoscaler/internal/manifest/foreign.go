@@ -28,6 +28,15 @@ func KustomizationNames() []string {
 	return []string{"kustomization.yaml", "kustomization.yml", "Kustomization"}
 }
 
+// isKustomizeFile tells Kustomize's own file from an object of Flux in a file of the same name.
+func isKustomizeFile(path string) bool {
+	if !IsKustomization(path) {
+		return false
+	}
+	text, err := ReadFile(path)
+	return err == nil && !fluxPattern.Match(text)
+}
+
 // readFound reads a file that was found in a folder.
 func (s *Source) readFound(set *Set, folder, path string) {
 	switch {

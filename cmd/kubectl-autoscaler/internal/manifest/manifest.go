@@ -82,7 +82,7 @@ type Set struct {
 	Skipped map[string]bool
 	// Notes say why something that may be ours was skipped.
 	Notes []ReadError
-	// Kustomizations are the kustomization files that were found in folders. They need Source.Ours too.
+	// Kustomizations are the kustomization files that were named or found in folders. They need Source.Ours too.
 	Kustomizations []string
 
 	// folder is the argument that is being walked. forgives reports whether to drop an error of the current document.

@@ -73,13 +73,28 @@ func (s *Source) readPath(set *Set, path string) {
 	case err != nil:
 		set.addError(Position{File: path}, reason(err))
 		return
+	case !info.IsDir() && s.Ours != nil && isKustomizeFile(path):
+		if set.isNew(path) {
+			set.Kustomizations = append(set.Kustomizations, path)
+		}
+		return
 	case !info.IsDir():
 		s.readFile(set, path)
 		return
 	}
 	set.folder = path
 	defer func() { set.folder = "" }()
+	count := func() int { return set.objects + len(set.Errors) + len(set.Kustomizations) }
+	before := count()
 	s.readFolder(set, path)
+	if !s.Recursive && count() == before && hasSubfolder(path) {
+		set.Notes = append(set.Notes, ReadError{Position: Position{File: path}, Message: "the folder itself has no manifests; use -R to include subfolders"})
+	}
+}
+
+func hasSubfolder(folder string) bool {
+	entries, _ := os.ReadDir(folder) // the walk has reported any error
+	return slices.ContainsFunc(entries, fs.DirEntry.IsDir)
 }
 
 func (s *Source) readFolder(set *Set, folder string) {

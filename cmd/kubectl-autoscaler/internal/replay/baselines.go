@@ -1,6 +1,8 @@
 package replay
 
 import (
+	"context"
+	"errors"
 	"fmt"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
@@ -17,11 +19,11 @@ type baseline struct {
 // The values of --compare that are not file names.
 const defaultHPA, forecast = "hpa", "forecast"
 
-func (o *options) baselines(s *input) ([]baseline, error) {
+func (o *options) baselines(ctx context.Context, s *input) ([]baseline, error) {
 	taken := map[string]bool{s.autoscaler.Name: true}
 	var all []baseline
 	for _, with := range o.compare {
-		r, err := o.baseline(s, with)
+		r, err := o.baseline(ctx, s, with)
 		if err != nil {
 			return nil, fmt.Errorf("--compare %s: %w", with, err)
 		}
@@ -42,22 +44,24 @@ func metricNames(a *v1alpha1.AutoScaler) []string {
 	return names
 }
 
-func (o *options) baseline(s *input, with string) (baseline, error) {
+func (o *options) baseline(ctx context.Context, s *input, with string) (baseline, error) {
 	switch with {
 	case defaultHPA:
 		return s.equivalentHPA()
 	case forecast:
 		return baseline{forecast, simulate.NewPolicy(s.autoscaler, s.profiles, inOrder(len(s.profiles))).Forecast(o.readyAfter)}, nil
 	}
-	return o.baselineFromFile(s, with)
+	return o.baselineFromFile(ctx, s, with)
 }
 
-func (o *options) baselineFromFile(s *input, with string) (baseline, error) {
-	given, err := o.readObjects([]string{with})
+func (o *options) baselineFromFile(ctx context.Context, s *input, with string) (baseline, error) {
+	given, err := o.readObjects(ctx, []string{with})
 	switch {
 	case err != nil:
 		return baseline{}, err
-	case len(given.autoscalers)+len(given.hpas) != 1:
+	case len(given.autoscalers)+len(given.hpas) == 0:
+		return baseline{}, errors.New("it has neither an AutoScaler nor an HPA of autoscaling/v2; convert any other autoscaler with kubectl autoscaler handover")
+	case len(given.autoscalers)+len(given.hpas) > 1:
 		return baseline{}, fmt.Errorf("it has %d AutoScalers and %d HorizontalPodAutoscalers (autoscaling/v2); it must have one of them", len(given.autoscalers), len(given.hpas))
 	case len(given.hpas) == 1:
 		return s.baselineFromHPA(given.hpas[0])

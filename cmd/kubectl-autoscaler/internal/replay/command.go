@@ -168,7 +168,7 @@ func (o *options) run(ctx context.Context) error {
 	if in.autoscaler.ForecastMode() != v1alpha1.ForecastOff && !slices.Contains(o.compare, forecast) {
 		o.compare = append(o.compare, forecast)
 	}
-	baselines, err := o.baselines(in)
+	baselines, err := o.baselines(ctx, in)
 	if err != nil {
 		return err
 	}

@@ -45,7 +45,7 @@ type platform struct {
 
 // readInput loads the selected AutoScaler and its profiles.
 func (o *options) readInput(ctx context.Context) (*input, error) {
-	given, err := o.readObjects(o.files)
+	given, err := o.readObjects(ctx, o.files)
 	if err != nil {
 		return nil, err
 	}
@@ -98,7 +98,7 @@ func choose(all []*manifest.Document, name, where string) (*manifest.Document, e
 	}
 	switch {
 	case len(all) == 0:
-		return nil, fmt.Errorf("%s: has no AutoScaler (%s)", where, v1alpha1.GroupVersion)
+		return nil, fmt.Errorf("%s: has no AutoScaler (%s); %s", where, v1alpha1.GroupVersion, handoverHint)
 	case name == "":
 		return nil, fmt.Errorf("%s: has several AutoScalers; name one of %s", where, strings.Join(names, ", "))
 	}

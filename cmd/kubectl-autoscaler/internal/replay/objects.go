@@ -3,6 +3,7 @@ package replay
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -18,6 +19,7 @@ import (
 	kjson "sigs.k8s.io/json"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/kustomize"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/manifest"
 )
 
@@ -28,21 +30,30 @@ const (
 	kindHPA        = "HorizontalPodAutoscaler"
 )
 
+const handoverHint = "to replay an HPA or a ScaledObject, first draft its AutoScaler with kubectl autoscaler handover"
+
 // objects are the input documents. They are decoded only when used.
 type objects struct {
 	autoscalers, hpas, deployments []*manifest.Document
 	profiles                       map[string]*manifest.Document
 }
 
-func (o *options) readObjects(files []string) (objects, error) {
-	ours, hpas := v1alpha1.GroupVersion.String(), autoscalingv2.SchemeGroupVersion.String()
+func (o *options) readObjects(ctx context.Context, files []string) (objects, error) {
+	ours := v1alpha1.GroupVersion.String()
+	hpas := []string{autoscalingv2.SchemeGroupVersion.String(), "autoscaling/v2beta2"} // the two have the same fields
 	isReplayed := func(apiVersion, kind string) bool {
-		return apiVersion == ours && (kind == kindAutoScaler || kind == kindProfile) || apiVersion == hpas && kind == kindHPA
+		return apiVersion == ours && (kind == kindAutoScaler || kind == kindProfile) || slices.Contains(hpas, apiVersion) && kind == kindHPA
 	}
 	source := manifest.Source{In: o.streams.In, Ours: isReplayed, Keep: func(apiVersion, kind string) bool {
 		return isReplayed(apiVersion, kind) || kind == kindDeployment
 	}}
 	set := source.Read(files...)
+	if err := kustomize.Expand(ctx, &source, set); err != nil {
+		return objects{}, err
+	}
+	for _, note := range set.Notes {
+		o.warn(fmt.Sprintf("%s: %s", note.Position, note.Message))
+	}
 	var errs []error
 	for _, t := range set.Errors {
 		errs = append(errs, fmt.Errorf("%s: %s", t.Position, t.Message))

@@ -390,7 +390,7 @@ func TestWhatIsWrongIsSaidWithItsPlaceAndTheWayOut(t *testing.T) {
 		"a share above all":           {[]string{"-f", good, "--load", day, "--fail", "150%"}, "write a share from 0% to 100%"},
 		"a capacity of another":       {[]string{"-f", good, "--load", day, "--capacity", "cpu=5"}, "--capacity cpu=5: write METRIC=LOAD"},
 		"a capacity of nothing":       {[]string{"-f", good, "--load", day, "--capacity", "0"}, "--capacity 0: "},
-		"a comparison with nothing":   {[]string{"-f", good, "--load", day, "--compare", file(t, "profile.yaml", strings.Split(string(text), "---\n")[1])}, "it has 0 AutoScalers and 0 Horizontal"},
+		"a comparison with nothing":   {[]string{"-f", good, "--load", day, "--compare", file(t, "profile.yaml", strings.Split(string(text), "---\n")[1])}, "it has neither an AutoScaler nor an HPA"},
 		"a query without its profile": {[]string{"-f", file(t, "alone.yaml", strings.Split(string(text), "---")[0]), "--prometheus", "http://x", "--from", "1h"}, "is not in the files; pass it with -f"},
 		"an average of another time":  {[]string{"-f", edited("semantics: Total", "semantics: PerReplicaAverage"), "--prometheus", "http://x", "--from", "1h"}, "record the total"},
 		"an address that is none":     {[]string{"-f", good, "--prometheus", "localhost:9090", "--from", "1h"}, "http://localhost:9090 is expected"},

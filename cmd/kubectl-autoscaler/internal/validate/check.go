@@ -84,6 +84,9 @@ func (c *checker) checkSchema(ctx context.Context, d *manifest.Document) *item {
 	}
 	for _, path := range unknown {
 		i.addFinding(LevelError, RuleFields, path, fmt.Sprintf("unknown field %q", path))
+		if ours, found := hpaFields[path]; found && i.Kind == autoScalerKind {
+			i.addFinding(LevelNote, RuleFields, path, "this is a field of an HPA; an AutoScaler has "+ours)
+		}
 	}
 	if err != nil {
 		return i
@@ -101,6 +104,16 @@ func (c *checker) checkSchema(ctx context.Context, d *manifest.Document) *item {
 	i.addErrors(RuleSchema, invalidError(i, errs))
 	i.isUnchecked = slices.ContainsFunc(errs, isOversized) || i.object.Object["spec"] == nil
 	return i
+}
+
+// hpaFields maps the fields that users copy from an HPA to their counterparts.
+var hpaFields = map[string]string{
+	"spec.scaleTargetRef":                                "spec.targetRef",
+	"spec.targetCPUUtilizationPercentage":                "a Resource metric in spec.metrics",
+	"spec.behavior.scaleUp.stabilizationWindowSeconds":   "spec.behavior.scaleUpStabilizationSeconds",
+	"spec.behavior.scaleDown.stabilizationWindowSeconds": "spec.behavior.scaleDownStabilizationSeconds",
+	"spec.behavior.scaleUp.tolerance":                    "spec.behavior.toleranceUp",
+	"spec.behavior.scaleDown.tolerance":                  "spec.behavior.toleranceDown",
 }
 
 // maxValues limits schema validation, which is quadratic in the number of errors. The largest valid object has

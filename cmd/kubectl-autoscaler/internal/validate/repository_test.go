@@ -143,6 +143,40 @@ func TestRepository(t *testing.T) {
 	}
 }
 
+func TestArguments(t *testing.T) {
+	overlay := tree{"prod/kustomization.yaml": "resources: [../base]\npatches: [{path: max.yaml}]\n", "prod/max.yaml": maxPatch(5000), "values.yaml": "a: 1"}
+	for name, tc := range map[string]struct {
+		files string
+		code  int
+		want  string
+	}{
+		"renders a kustomization that is named":  {"prod/kustomization.yaml", cli.ExitFound, "the platform allows at most 1000"},
+		"applies a patch that is named with it":  {"prod/kustomization.yaml,prod/max.yaml", cli.ExitFound, "the platform allows at most 1000"},
+		"suggests -R if a folder has no objects": {".", cli.ExitOK, "use -R"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			enter(t, base, overlay)
+			code, report := reported(t, "", "-f", tc.files)
+			assert.Equal(t, tc.code, code)
+			require.Len(t, report.Findings, 1)
+			assert.Contains(t, report.Findings[0].Message, tc.want)
+		})
+	}
+}
+
+func TestHPAFields(t *testing.T) {
+	for text, want := range map[string]string{
+		"scaleTargetRef: {name: web}":                              "spec.targetRef",
+		"behavior: {scaleDown: {stabilizationWindowSeconds: 300}}": "spec.behavior.scaleDownStabilizationSeconds",
+		"behavior: {scaleUp: {tolerance: '0.1'}}":                  "spec.behavior.toleranceUp",
+	} {
+		t.Run("names the counterpart of "+text, func(t *testing.T) {
+			enter(t, tree{"web.yaml": webCPU + "  " + text + "\n---\n" + webDeployment})
+			outcome{cli.ExitFound, []string{"unknown field", "this is a field of an HPA; an AutoScaler has " + want}}.check(t)
+		})
+	}
+}
+
 func TestKustomize(t *testing.T) {
 	const overlay = "namespace: prod\nresources: [../base]\n"
 	const tooMany = "error: AutoScaler prod/web: spec.maxReplicas: Invalid value: 5000: the platform allows at most 1000"
