@@ -38,7 +38,15 @@ const (
 // groupSuffix is the suffix of the operator's CRD names.
 const groupSuffix = ".autoscale.example.com"
 
+// fixtures are what a test needs besides the service and its load generator.
+type fixtures struct {
+	certManager, metricsServer, prometheus bool
+	// report is the name of the test's report in bin/e2e.
+	report string
+}
+
 type cluster struct {
+	fixtures fixtures
 	// node is nil on an existing cluster.
 	node       *node.Node
 	config     *rest.Config
@@ -48,20 +56,24 @@ type cluster struct {
 	root, out, dir string
 }
 
-func newCluster(t *testing.T) *cluster {
+func newCluster(t *testing.T, with fixtures) *cluster {
 	t.Helper()
 	root, err := binaries.CheckoutRoot()
 	require.NoError(t, err)
-	c := &cluster{root: root, out: filepath.Join(root, "bin", "e2e"), dir: t.TempDir(), kubeconfig: os.Getenv(kubeconfigEnv)}
+	c := &cluster{fixtures: with, root: root, out: filepath.Join(root, "bin", "e2e"), dir: t.TempDir(), kubeconfig: os.Getenv(kubeconfigEnv)}
 	require.NoError(t, os.MkdirAll(c.out, 0o750))
-	c.tools, err = binaries.Build(t.Context(), os.Stderr, binaries.Kubectl, binaries.Helm4, binaries.PrometheusStatic)
+	tools := []binaries.Tool{binaries.Kubectl, binaries.Helm4}
+	if with.prometheus {
+		tools = append(tools, binaries.PrometheusStatic)
+	}
+	c.tools, err = binaries.Build(t.Context(), os.Stderr, tools...)
 	require.NoError(t, err)
 	if c.kubeconfig != "" {
 		c.config, err = clientcmd.BuildConfigFromFlags("", c.kubeconfig)
 		require.NoError(t, err)
 		return c
 	}
-	c.node, err = node.Start(t.Context(), node.Options{CertManager: true, Progress: os.Stderr})
+	c.node, err = node.Start(t.Context(), node.Options{CertManager: with.certManager, MetricsServer: with.metricsServer, Progress: os.Stderr})
 	require.NoError(t, err)
 	t.Cleanup(func() { assert.NoError(t, c.node.Stop()) })
 	c.kubeconfig, c.config = c.node.Kubeconfig(), c.node.RESTConfig()
@@ -95,13 +107,16 @@ const (
 // loadImages builds all images and loads them into the cluster.
 func (w *testEnv) loadImages() {
 	w.Helper()
-	for reference, program := range map[string]string{
+	images := map[string]string{
 		"localhost/service:e2e":        "./test/e2e/service",
 		"localhost/generator:e2e":      "./test/e2e/generator",
-		"localhost/prometheus:e2e":     w.tools.Path(binaries.PrometheusStatic),
 		repository + ":" + currentTag:  "./cmd/manager",
 		repository + ":" + previousTag: "./cmd/manager",
-	} {
+	}
+	if w.fixtures.prometheus {
+		images["localhost/prometheus:e2e"] = w.tools.Path(binaries.PrometheusStatic)
+	}
+	for reference, program := range images {
 		archive := filepath.Join(w.out, strings.ReplaceAll(filepath.Base(reference), ":", "-")+".tar")
 		require.NoError(w, node.WriteImage(w.Context(), archive, reference, program))
 		if w.node != nil {
@@ -129,7 +144,12 @@ func (w *testEnv) requireUnusedCluster() {
 			"CRD %s exists and the suite would delete it: use a cluster without the operator", kinds.Items[i].Name)
 		hasCertManager = hasCertManager || kinds.Items[i].Name == "certificates.cert-manager.io"
 	}
-	require.True(w, hasCertManager, "cert-manager is missing: install it first")
+	require.True(w, hasCertManager || !w.fixtures.certManager, "cert-manager is missing: install it first")
+	if w.fixtures.metricsServer && w.node == nil {
+		if _, err := w.clientset.Discovery().ServerResourcesForGroupVersion("metrics.k8s.io/v1beta1"); err != nil {
+			w.Skipf("requires metrics-server: %v", err)
+		}
+	}
 	for _, name := range namespaces {
 		err := w.client.Get(w.Context(), client.ObjectKey{Name: name}, &corev1.Namespace{})
 		require.True(w, apierrors.IsNotFound(err), "namespace %s exists and the suite would delete it: %v", name, err)

@@ -50,10 +50,10 @@ type testEnv struct {
 }
 
 // newTestEnv sets up a cluster with everything except the operator, and registers its cleanup.
-func newTestEnv(t *testing.T) *testEnv {
+func newTestEnv(t *testing.T, with fixtures) *testEnv {
 	t.Helper()
-	w := &testEnv{T: t, cluster: newCluster(t), reportBuffer: &reportBuffer{}, dumped: &atomic.Bool{}}
-	t.Cleanup(func() { w.reportBuffer.write(t, filepath.Join(w.out, "acceptance.md")) })
+	w := &testEnv{T: t, cluster: newCluster(t, with), reportBuffer: &reportBuffer{}, dumped: &atomic.Bool{}}
+	t.Cleanup(func() { w.reportBuffer.write(t, filepath.Join(w.out, with.report)) })
 	config := rest.CopyConfig(w.config)
 	config.WarningHandler = rest.NoWarnings{}
 	config.QPS, config.Burst = 100, 200

@@ -51,18 +51,24 @@ const service = "order-service"
 // perReplica is the capacity of one replica, in items per second.
 const perReplica = 100
 
-// deployFixtures starts Prometheus and the load generator.
+// deployFixtures starts the load generator, and Prometheus if the test needs it.
 func (w *testEnv) deployFixtures() {
 	w.Helper()
-	for _, name := range []string{"monitoring.yaml", "shop.yaml"} {
-		text, err := manifests.ReadFile("manifests/" + name)
-		require.NoError(w, err)
-		path := filepath.Join(w.dir, name)
-		require.NoError(w, os.WriteFile(path, text, 0o600))
-		w.kubectl("apply", "--server-side", "--filename="+path)
+	if w.fixtures.prometheus {
+		w.applyManifest("monitoring.yaml")
+		w.waitForRollout(monitoring, "prometheus")
 	}
-	w.waitForRollout(monitoring, "prometheus")
+	w.applyManifest("shop.yaml")
 	w.waitForRollout(shop, "generator")
+}
+
+func (w *testEnv) applyManifest(name string) {
+	w.Helper()
+	text, err := manifests.ReadFile("manifests/" + name)
+	require.NoError(w, err)
+	path := filepath.Join(w.dir, name)
+	require.NoError(w, os.WriteFile(path, text, 0o600))
+	w.kubectl("apply", "--server-side", "--filename="+path)
 }
 
 func (w *testEnv) waitForRollout(namespace, name string) {

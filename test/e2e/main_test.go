@@ -20,7 +20,7 @@ func TestMain(m *testing.M) {
 // but the last leave the operator installed.
 func TestAcceptance(t *testing.T) {
 	start := time.Now()
-	w := newTestEnv(t)
+	w := newTestEnv(t, fixtures{certManager: true, prometheus: true, report: "acceptance.md"})
 	w.report("## %s\n\nThe cluster, its images and what is measured were there after %s.",
 		time.Now().UTC().Format(time.DateOnly), time.Since(start).Round(time.Second))
 

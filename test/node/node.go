@@ -32,6 +32,8 @@ type Options struct {
 	// CertManager runs cert-manager's controllers and its CA injector, with its CRDs
 	// installed.
 	CertManager bool
+	// MetricsServer runs metrics-server, which serves the CPU and memory usage of pods.
+	MetricsServer bool
 	// AuditLog makes the API server record all requests; see Cluster.AuditLogPath.
 	AuditLog bool
 	// Progress receives build and startup messages. If nil, they are discarded.
@@ -43,6 +45,9 @@ func (o Options) Tools() []binaries.Tool {
 	tools := []binaries.Tool{binaries.Kubelet, binaries.KubeProxy, binaries.Kubectl, binaries.CoreDNS}
 	if o.CertManager {
 		tools = append(tools, binaries.CertManager)
+	}
+	if o.MetricsServer {
+		tools = append(tools, binaries.MetricsServer)
 	}
 	return tools
 }
@@ -105,6 +110,9 @@ func (n *Node) start(ctx context.Context, root string) error {
 	}
 	if n.options.CertManager {
 		steps = append(steps, step{"cert-manager", n.startCertManager})
+	}
+	if n.options.MetricsServer {
+		steps = append(steps, step{"metrics-server", n.startMetricsServer})
 	}
 	for _, s := range steps {
 		start := time.Now()

@@ -27,7 +27,8 @@ var (
 	items = promauto.NewCounter(prometheus.CounterOpts{
 		Name: "order_items_total", Help: "Items of the orders that this replica took.",
 	})
-	ready atomic.Bool
+	ready      atomic.Bool
+	cpuPerItem = flag.Duration("cpu-per-item", 0, "CPU time that each item costs")
 )
 
 func main() {
@@ -76,6 +77,10 @@ func order(w http.ResponseWriter, r *http.Request, name string) {
 	n, err := strconv.Atoi(r.FormValue("items"))
 	if err != nil || n < 1 || n > maxItems {
 		http.Error(w, fmt.Sprintf("items=%q: want a whole number from 1 to %d", r.FormValue("items"), maxItems), http.StatusBadRequest)
+		return
+	}
+	if err := burn(time.Duration(n) * *cpuPerItem); err != nil {
+		http.Error(w, err.Error(), http.StatusInternalServerError)
 		return
 	}
 	items.Add(float64(n))

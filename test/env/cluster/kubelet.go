@@ -87,6 +87,13 @@ func (s *starter) apiServerFlags() []string {
 		"--kubelet-preferred-address-types=InternalIP",
 		"--kubelet-client-certificate=" + s.credentials.path(kubeletClientName+".crt"),
 		"--kubelet-client-key=" + s.credentials.path(kubeletClientName+".key"),
+		// The same certificate identifies the API server to metrics-server.
+		"--proxy-client-cert-file=" + s.credentials.path(kubeletClientName+".crt"),
+		"--proxy-client-key-file=" + s.credentials.path(kubeletClientName+".key"),
+		"--requestheader-client-ca-file=" + s.credentials.path(kubeletClientName+".crt"),
+		"--requestheader-username-headers=X-Remote-User",
+		"--requestheader-group-headers=X-Remote-Group",
+		"--requestheader-extra-headers-prefix=X-Remote-Extra-",
 	}
 }
 
