@@ -71,7 +71,7 @@ func (e *evaluation) logKey(able *metav1.Condition) string {
 
 func (e *evaluation) usableSamples() []loggedSample {
 	var usable []loggedSample
-	for i := range e.decision.TotalMetrics {
+	for i := range e.samples {
 		if e.decision.Metrics[i].Validity != scaling.Invalid {
 			s := &e.samples[i]
 			usable = append(usable, loggedSample{Metric: e.policy.Metrics[i].Name, Value: s.Value, ArrivalRate: s.ArrivalRate})
