@@ -56,9 +56,9 @@ func (s *server) Watch(context.Context, metav1.ListOptions) (watch.Interface, er
 }
 
 // fail sets the errors of further requests, ends the open watches, and waits for the retries.
-func (s *server) fail(list, watch error) {
+func (s *server) fail(listErr, watchErr error) {
 	s.mu.Lock()
-	s.listErr, s.watchErr = list, watch
+	s.listErr, s.watchErr = listErr, watchErr
 	for _, w := range s.watches {
 		w.Stop()
 	}

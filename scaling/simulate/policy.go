@@ -53,8 +53,8 @@ const policyTTL = 12 * time.Hour
 // is its index in the recording.
 func NewPolicy(a *v1alpha1.AutoScaler, profiles []*v1alpha1.MetricProfile, metrics []int) *Policy {
 	withoutPods := make([]bool, len(a.Spec.Metrics))
-	for i := range withoutPods {
-		withoutPods[i] = i >= len(profiles) || !countsPods(a, i, profiles[i])
+	for i, profile := range profiles[:min(len(profiles), len(withoutPods))] {
+		withoutPods[i] = !countsPods(a, i, profile)
 	}
 	return &Policy{
 		withoutPods: withoutPods, pods: make([]scaling.PodLoad, len(a.Spec.Metrics)),

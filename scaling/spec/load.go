@@ -54,7 +54,8 @@ func describePods(load *scaling.PodLoad) *v1alpha1.PodsTrace {
 			i, t.Skipped = len(t.Skipped), append(t.Skipped, v1alpha1.SkippedPods{Reason: string(pod.Reason)})
 		}
 		group := &t.Skipped[i]
-		if group.Count++; group.Count <= maxSkippedNames {
+		group.Count++
+		if group.Count <= maxSkippedNames {
 			group.Names = append(group.Names, pod.Name)
 		}
 	}

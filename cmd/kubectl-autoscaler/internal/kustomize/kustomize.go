@@ -68,12 +68,6 @@ func (r *renderer) renderAll(ctx context.Context) error {
 	return nil
 }
 
-// remove takes the documents of these files out of the set, and all patches.
-func (r *renderer) remove(files map[string]bool) {
-	r.removePatches()
-	r.set.Documents = slices.DeleteFunc(r.set.Documents, func(d *manifest.Document) bool { return files[r.paths.real(d.File)] })
-}
-
 type renderer struct {
 	*loader
 	set *manifest.Set
@@ -295,4 +289,10 @@ func (p *paths) shorten(message string) string {
 		message = strings.ReplaceAll(message, p.workingDir+string(filepath.Separator), "")
 	}
 	return strings.Join(strings.Fields(message), " ")
+}
+
+// remove takes the documents of these files out of the set, and all patches.
+func (r *renderer) remove(files map[string]bool) {
+	r.removePatches()
+	r.set.Documents = slices.DeleteFunc(r.set.Documents, func(d *manifest.Document) bool { return files[r.paths.real(d.File)] })
 }
