@@ -203,7 +203,7 @@ func TestFC13_AStoredValueThatWouldHangAParserIsReportedOnItsObject(t *testing.T
 		toUnstructured(t, h.autoscalerNamed("huge").Obj(), func(spec map[string]any) { spec["targetRef"] = map[string]any{"name": strings.Repeat("x", 40000)} }),
 	)
 	message := h.requireCondition(h.pollNamed("hangs"), v1alpha1.ConditionReady, metav1.ConditionFalse, v1alpha1.ReasonInvalidSpec)
-	assert.Contains(t, message, "spec.metrics[0].targetPerReplica: must be a decimal number")
+	assert.Contains(t, message, "spec.metrics[0].targetPerReplica: must be a number")
 	message = h.requireCondition(h.pollNamed("huge"), v1alpha1.ConditionReady, metav1.ConditionFalse, v1alpha1.ReasonTargetNotFound)
 	assert.Less(t, len(message), 5000)
 }
