@@ -142,8 +142,8 @@ var furtherCases = []twinCase{
 	{
 		name:     "the load grows steadily",
 		replicas: 5, load: 2.9, app: ordinary,
-		steps: []step{rampLoad(11.6, 4*time.Minute)},
-		want:  growsTo(20),
+		steps: []step{rampLoad(12.96, 4*time.Minute)},
+		want:  growsTo(22),
 	},
 	{
 		name:     "the larger of two scale-up policies applies",
