@@ -56,7 +56,7 @@ func (w *testEnv) certificateRotation() {
 			minAttempts := int(time.Since(start).Seconds() / 3)
 			assert.Greater(w, admitted.done, minAttempts, "too few creates were attempted")
 			assert.Greater(w, handshakes.done, minAttempts, "too few handshakes were attempted")
-			w.report("- FC-36 %s: both replicas serve another certificate after %.0f s; %d AutoScalers were created too few handshakes were attempted %d times meanwhile, without a failure.",
+			w.report("- FC-36 %s: both replicas serve another certificate after %.0f s; %d AutoScalers were created and %d handshakes made meanwhile, without a failure.",
 				baseName(w.Name()), took.Seconds(), admitted.done, handshakes.done)
 		})
 	}

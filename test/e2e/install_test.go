@@ -8,9 +8,11 @@ import (
 	"crypto/x509"
 	"errors"
 	"fmt"
+	"maps"
 	"net"
 	"net/http"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"time"
 
@@ -154,6 +156,18 @@ func (w *testEnv) expectRestricted(pod *corev1.Pod) {
 
 // caBundle returns the webhooks' CA bundle, or an error if it is empty or differs between them.
 func (w *testEnv) caBundle(ctx context.Context) ([]byte, error) {
+	bundles, err := w.caBundles(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if len(bundles) != 1 || bundles[0] == "" {
+		return nil, fmt.Errorf("there are %d different CA bundles", len(bundles))
+	}
+	return []byte(bundles[0]), nil
+}
+
+// caBundles returns the different CA bundles of the webhooks.
+func (w *testEnv) caBundles(ctx context.Context) ([]string, error) {
 	var v admissionv1.ValidatingWebhookConfiguration
 	var m admissionv1.MutatingWebhookConfiguration
 	key := client.ObjectKey{Name: release}
@@ -167,12 +181,7 @@ func (w *testEnv) caBundle(ctx context.Context) ([]byte, error) {
 	for i := range m.Webhooks {
 		bundles[string(m.Webhooks[i].ClientConfig.CABundle)] = true
 	}
-	for bundle := range bundles {
-		if len(bundles) == 1 && bundle != "" {
-			return []byte(bundle), nil
-		}
-	}
-	return nil, fmt.Errorf("there are %d different CA bundles", len(bundles))
+	return slices.Collect(maps.Keys(bundles)), nil
 }
 
 // verifyServingCerts connects to each replica as the API server would, and returns the certificate
@@ -187,13 +196,19 @@ func (w *testEnv) verifyServingCerts() map[string]string {
 	return serials
 }
 
-func (w *testEnv) handshakes(ctx context.Context) (map[string]string, error) {
-	bundle, err := w.caBundle(ctx)
-	if err != nil {
-		return nil, err
+// handshakes must succeed with every webhook's CA bundle. They differ for a moment during a renewal,
+// because the injector updates one configuration after the other.
+func (w *testEnv) handshakes(ctx context.Context) (serials map[string]string, err error) {
+	bundles, err := w.caBundles(ctx)
+	for i := 0; err == nil && i < len(bundles); i++ {
+		serials, err = w.handshakesTrusting(ctx, bundles[i])
 	}
+	return serials, err
+}
+
+func (w *testEnv) handshakesTrusting(ctx context.Context, bundle string) (map[string]string, error) {
 	roots := x509.NewCertPool()
-	roots.AppendCertsFromPEM(bundle)
+	roots.AppendCertsFromPEM([]byte(bundle))
 	pods, err := w.podsOf(ctx, release, systemNamespace)
 	if err == nil && len(pods) != 2 {
 		err = fmt.Errorf("there are %d replicas", len(pods))
