@@ -90,7 +90,7 @@ func (in *metricInput) whyUnmeasured(skipped []scaling.SkippedPod) scaling.Sampl
 	case some(scaling.SkipStaleSample):
 		return invalid(v1alpha1.ReasonNoMeasuredPods, "the samples of all pods are too old; check the source, or raise maxAgeSeconds if it samples rarely")
 	case some(scaling.SkipNoSample):
-		return invalid(v1alpha1.ReasonNoMeasuredPods, "the source has no sample of any running pod; if the pods are not new, check that it collects them under their names")
+		return invalid(v1alpha1.ReasonNoMeasuredPods, "the source has no sample of any running pod; if the pods are not new, check that it has them, for metrics-server with kubectl top pods")
 	}
 	return invalid(v1alpha1.ReasonNoMeasuredPods, "no pod of the Deployment is running and has been Ready; see kubectl get pods")
 }

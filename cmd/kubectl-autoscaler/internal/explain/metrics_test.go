@@ -45,3 +45,19 @@ Metric      cpu: MetricProfile cpu
 		assert.Contains(t, printed(profile), `sum(total{deployment="web"})`)
 	})
 }
+
+func TestPrintAge(t *testing.T) {
+	now := time.Unix(1000, 0)
+	printed := func(age time.Duration) string {
+		v := View{PollSeconds: 15, Decision: &v1alpha1.DecisionTrace{Time: metav1.NewTime(now.Add(-age))}}
+		var out strings.Builder
+		v.printAge(&out, now)
+		return out.String()
+	}
+	t.Run("says that a projection rests on an old load", func(t *testing.T) {
+		assert.Contains(t, printed(4*time.Minute), "the load of 4m ago")
+	})
+	t.Run("is silent about a recent decision", func(t *testing.T) {
+		assert.Empty(t, printed(20*time.Second))
+	})
+}

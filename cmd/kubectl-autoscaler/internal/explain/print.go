@@ -43,6 +43,7 @@ func (v *View) print(w io.Writer, now time.Time, c cli.Color) {
 	v.printMetrics(w, now)
 	v.printDecision(w, now)
 	v.printNext(w, c)
+	v.printAge(w, now)
 	printConditions(w, v.Conditions, now, c)
 }
 
@@ -161,6 +162,16 @@ func (v *View) printNext(w io.Writer, c cli.Color) {
 		text = c.Yellow("nothing is written ("+cli.Escape(v.BlockedReason)+")") + "; it would go " + text
 	}
 	fmt.Fprintln(w, text)
+}
+
+// printAge qualifies the projection if the operator may have seen another load since it wrote the status.
+func (v *View) printAge(w io.Writer, now time.Time) {
+	if v.Decision == nil || v.NextUnknown != "" {
+		return
+	}
+	if age := now.Sub(v.Decision.Time.Time); age > 2*time.Duration(v.PollSeconds)*time.Second {
+		fmt.Fprintf(w, "            This assumes the load of %s ago. While the count stays the same, a new load can take 5 minutes to show here.\n", duration.HumanDuration(age))
+	}
 }
 
 // startReplicas returns the count before the first projected move.
