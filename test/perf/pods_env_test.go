@@ -144,7 +144,7 @@ func (b *podsBench) switchToHPAs() {
 	}
 	b.await("the removal of the guard", func() bool {
 		d, err := reset(0)
-		return err == nil && *d.Spec.Replicas == podsPerWorkload
+		return err == nil && *d.Spec.Replicas == podsPerWorkload && b.client.Create(b.Context(), newCPUHPA(0), client.DryRunAll) == nil
 	})
 
 	controller, err := process.Start(b.Context(), process.Spec{
