@@ -49,6 +49,22 @@ func Expand(ctx context.Context, source *manifest.Source, set *manifest.Set) err
 	return nil
 }
 
+type renderer struct {
+	*loader
+	set *manifest.Set
+	// found has the kustomizations of the set. The loader also has the bases outside it.
+	found []*kustomization
+	done  map[*kustomization]bool
+	// consumed has the files whose objects count only as part of a kustomization, and broken those with an error.
+	consumed, broken map[string]bool
+	documents        map[string][]*manifest.Document
+	builds           []Build
+	// rendered has the consumed files that went into a build.
+	rendered map[string]bool
+	// isLenient turns the errors of kustomizations into notes.
+	isLenient bool
+}
+
 func (r *renderer) renderAll(ctx context.Context) error {
 	var queue []*kustomization
 	for _, k := range r.found {
@@ -66,22 +82,6 @@ func (r *renderer) renderAll(ctx context.Context) error {
 		}
 	}
 	return nil
-}
-
-type renderer struct {
-	*loader
-	set *manifest.Set
-	// found has the kustomizations of the set. The loader also has the bases outside it.
-	found []*kustomization
-	done  map[*kustomization]bool
-	// consumed has the files whose objects count only as part of a kustomization, and broken those with an error.
-	consumed, broken map[string]bool
-	documents        map[string][]*manifest.Document
-	builds           []Build
-	// rendered has the consumed files that went into a build.
-	rendered map[string]bool
-	// isLenient turns the errors of kustomizations into notes.
-	isLenient bool
 }
 
 func newRenderer(source *manifest.Source, set *manifest.Set) *renderer {
