@@ -123,8 +123,8 @@ func restoredState(a *v1alpha1.AutoScaler, now time.Time) *state {
 	return s
 }
 
-// suspend forgets the demand that was seen before the Deployment was scaled to 0, so that whoever
-// resumes it keeps their count for a full window.
+// suspend forgets the demand that was seen before the Deployment was scaled to 0, so that the count
+// it is resumed with stays for a full window.
 func (s *state) suspend() {
 	s.memory = scaling.Memory{Target: s.memory.Target, LastDown: s.memory.LastDown}
 }
