@@ -1,0 +1,171 @@
+// Package result defines what the recommend command found. The types are its JSON output, and the input of its
+// table and its HTML page. All strings are plain text, and may contain anything that a user or a server wrote.
+package result
+
+import "time"
+
+// Fleet is the result for all autoscalers that were asked for.
+type Fleet struct {
+	// Total adds up the workloads that were replayed.
+	Total Total `json:"total"`
+	// Workloads are sorted by their saving, the largest first. Those that were not replayed come last.
+	Workloads []Workload `json:"workloads"`
+	// Assumptions apply to all workloads.
+	Assumptions []string `json:"assumptions"`
+	// Errors say what could not be listed or read, so that workloads may be missing.
+	Errors []string `json:"errors,omitempty"`
+}
+
+// Total has the sums of a fleet on the test days.
+type Total struct {
+	// Replayed counts the workloads with the outcome Change or Keep, and Changed those with Change.
+	Replayed int `json:"replayed"`
+	Changed  int `json:"changed"`
+	// Current is the fleet with today's settings, and Recommended the fleet with the recommended ones.
+	Current     Sum `json:"current"`
+	Recommended Sum `json:"recommended"`
+	// WithAutoScalers is like Recommended, but with an AutoScaler wherever that is better.
+	WithAutoScalers Sum `json:"withAutoScalers"`
+}
+
+// Sum adds up the Figures of several workloads.
+type Sum struct {
+	Replicas     float64 `json:"replicas"`
+	Cores        float64 `json:"cores"`
+	ShortMinutes float64 `json:"shortMinutes"`
+}
+
+// Outcome is the verdict on one autoscaler.
+type Outcome string
+
+// The outcomes. Only Change and Keep come with a Replay.
+const (
+	// Change means that other settings of the same autoscaler are better.
+	Change Outcome = "Change"
+	// Keep means that no other settings of the same autoscaler are better. An AutoScaler still may be.
+	Keep Outcome = "Keep"
+	// TooLittleHistory means that there are too few days to choose settings and test them.
+	TooLittleHistory Outcome = "TooLittleHistory"
+	// Skipped means that the autoscaler cannot be replayed, for example because a metric has no history.
+	Skipped Outcome = "Skipped"
+	// Failed means that something could not be read.
+	Failed Outcome = "Failed"
+)
+
+// Workload is the result for one autoscaler.
+type Workload struct {
+	// Namespace is empty for a manifest that has none.
+	Namespace string `json:"namespace,omitempty"`
+	// Kind is AutoScaler, HorizontalPodAutoscaler or ScaledObject.
+	Kind string `json:"kind"`
+	Name string `json:"name"`
+	// Target is the scaled object, for example Deployment/web. It is empty if the autoscaler is invalid.
+	Target  string  `json:"target,omitempty"`
+	Outcome Outcome `json:"outcome"`
+	// Reason explains the outcome in a sentence.
+	Reason string  `json:"reason"`
+	Replay *Replay `json:"replay,omitempty"`
+}
+
+// Replay compares today's settings with better ones.
+type Replay struct {
+	// Training is the period on which the settings were chosen, and Test the later one that all Figures are from.
+	Training Period `json:"training"`
+	Test     Period `json:"test"`
+	// CoresPerReplica is the CPU request of a pod. It is 0 if it is unknown, and so are all cores then.
+	CoresPerReplica float64 `json:"coresPerReplica"`
+	// ReadyAfterSeconds is how long a new pod is assumed to take to become ready.
+	ReadyAfterSeconds float64 `json:"readyAfterSeconds"`
+	// Current has today's settings.
+	Current Option `json:"current"`
+	// Recommended has better settings for the same autoscaler. It is set if the outcome is Change.
+	Recommended *Option `json:"recommended,omitempty"`
+	// AutoScaler is set for an HPA or a ScaledObject if an AutoScaler would be better than its best settings.
+	AutoScaler *Option `json:"autoScaler,omitempty"`
+	// Assumptions are what the replay took for granted, and Warnings are reasons to doubt its result.
+	Assumptions []string `json:"assumptions"`
+	Warnings    []string `json:"warnings,omitempty"`
+	// Candidates are the settings that the search tried, with their figures on the training days.
+	Candidates []Candidate `json:"candidates,omitempty"`
+	// WorstDay is the test day with the most shortage under the recommended settings.
+	WorstDay *Day `json:"worstDay,omitempty"`
+}
+
+// Period is a time range without its end.
+type Period struct {
+	From time.Time `json:"from"`
+	To   time.Time `json:"to"`
+}
+
+// Option is a choice of settings, and how it did.
+type Option struct {
+	Settings Settings `json:"settings"`
+	// Changes lists the differences from today's settings, for example "cpu target 60% -> 75%".
+	Changes []string `json:"changes,omitempty"`
+	// Test has the figures to report. Training has those that can be compared with the Candidates.
+	Test     Figures `json:"test"`
+	Training Figures `json:"training"`
+	// Manifest is the YAML that applies the settings. It is empty for today's.
+	Manifest string `json:"manifest,omitempty"`
+}
+
+// Settings are the values that the search varies.
+type Settings struct {
+	Targets                []Target `json:"targets"`
+	MinReplicas            int32    `json:"minReplicas"`
+	ScaleDownWindowSeconds int32    `json:"scaleDownWindowSeconds"`
+	Forecast               bool     `json:"forecast"`
+}
+
+// Target is the target of one metric.
+type Target struct {
+	Metric string `json:"metric"`
+	// Value is a percentage such as 75%, or a quantity such as 500m.
+	Value string `json:"value"`
+}
+
+// Figures are the cost and the shortage in a period.
+type Figures struct {
+	ReplicaHours float64 `json:"replicaHours"`
+	// Replicas is the mean count, and Cores the mean of the requested cores.
+	Replicas float64 `json:"replicas"`
+	Cores    float64 `json:"cores"`
+	// ShortMinutes is the time in which fewer replicas were ready than the load needed.
+	ShortMinutes float64 `json:"shortMinutes"`
+}
+
+// Candidate is a point in the chart of cost against shortage.
+type Candidate struct {
+	// AutoScaler is false for the settings of an HPA or a ScaledObject.
+	AutoScaler   bool    `json:"autoScaler"`
+	ReplicaHours float64 `json:"replicaHours"`
+	ShortMinutes float64 `json:"shortMinutes"`
+}
+
+// Day has the replicas of one day in equal steps. All its series have the same length, or are empty.
+type Day struct {
+	Start       time.Time `json:"start"`
+	StepSeconds int32     `json:"stepSeconds"`
+	// Needed is the most replicas that the load needed in each step, or -1 if the load is unknown.
+	Needed []float32 `json:"needed"`
+	// Current, Recommended and AutoScaler are the ready replicas under each Option at that moment.
+	Current     []int32 `json:"current"`
+	Recommended []int32 `json:"recommended,omitempty"`
+	AutoScaler  []int32 `json:"autoScaler,omitempty"`
+}
+
+// Best returns the recommended settings for the existing autoscaler, which may be today's.
+func (r *Replay) Best() *Option {
+	if r.Recommended != nil {
+		return r.Recommended
+	}
+	return &r.Current
+}
+
+// BestOverall is like Best, but returns the AutoScaler if that is better.
+func (r *Replay) BestOverall() *Option {
+	if r.AutoScaler != nil {
+		return r.AutoScaler
+	}
+	return r.Best()
+}
