@@ -18,10 +18,11 @@ type Fleet struct {
 
 // Total has the sums of a fleet on the test days.
 type Total struct {
-	// Replayed counts the workloads with the outcome Change or Keep, and Changed those with Change.
+	// Replayed counts the workloads with a Replay, and Changed those with the outcome Change.
 	Replayed int `json:"replayed"`
 	Changed  int `json:"changed"`
-	// Current is the fleet with today's settings, and Recommended the fleet with the recommended ones.
+	// Current is the fleet with today's settings, and Recommended the fleet with the recommended ones. That
+	// includes the Unconfirmed, because leaving them out would be a choice made on the test days.
 	Current     Sum `json:"current"`
 	Recommended Sum `json:"recommended"`
 	// WithAutoScalers is like Recommended, but with an AutoScaler wherever that is better.
@@ -38,12 +39,16 @@ type Sum struct {
 // Outcome is the verdict on one autoscaler.
 type Outcome string
 
-// The outcomes. Only Change and Keep come with a Replay.
+// The outcomes. The first four come with a Replay.
 const (
 	// Change means that other settings of the same autoscaler are better.
 	Change Outcome = "Change"
 	// Keep means that no other settings of the same autoscaler are better. An AutoScaler still may be.
 	Keep Outcome = "Keep"
+	// Unconfirmed means that other settings were better on the training days, but not on the test days.
+	Unconfirmed Outcome = "Unconfirmed"
+	// OverBudget means that no settings meet the requested limit of shortage. The best ones come closest.
+	OverBudget Outcome = "OverBudget"
 	// TooLittleHistory means that there are too few days to choose settings and test them.
 	TooLittleHistory Outcome = "TooLittleHistory"
 	// Skipped means that the autoscaler cannot be replayed, for example because a metric has no history.
@@ -78,16 +83,17 @@ type Replay struct {
 	ReadyAfterSeconds float64 `json:"readyAfterSeconds"`
 	// Current has today's settings.
 	Current Option `json:"current"`
-	// Recommended has better settings for the same autoscaler. It is set if the outcome is Change.
+	// Recommended has the chosen settings for the same autoscaler. It is set unless the outcome is Keep.
 	Recommended *Option `json:"recommended,omitempty"`
-	// AutoScaler is set for an HPA or a ScaledObject if an AutoScaler would be better than its best settings.
+	// AutoScaler is set for an HPA or a ScaledObject if an AutoScaler was better than its best settings on
+	// the training days.
 	AutoScaler *Option `json:"autoScaler,omitempty"`
 	// Assumptions are what the replay took for granted, and Warnings are reasons to doubt its result.
 	Assumptions []string `json:"assumptions"`
 	Warnings    []string `json:"warnings,omitempty"`
 	// Candidates are the settings that the search tried, with their figures on the training days.
 	Candidates []Candidate `json:"candidates,omitempty"`
-	// WorstDay is the test day with the most shortage under the recommended settings.
+	// WorstDay is the test day with the most shortage under the best settings.
 	WorstDay *Day `json:"worstDay,omitempty"`
 }
 
@@ -99,13 +105,15 @@ type Period struct {
 
 // Option is a choice of settings, and how it did.
 type Option struct {
+	// Outcome is Change, Unconfirmed or OverBudget. It is empty for today's settings.
+	Outcome  Outcome  `json:"outcome,omitempty"`
 	Settings Settings `json:"settings"`
 	// Changes lists the differences from today's settings, for example "cpu target 60% -> 75%".
 	Changes []string `json:"changes,omitempty"`
 	// Test has the figures to report. Training has those that can be compared with the Candidates.
 	Test     Figures `json:"test"`
 	Training Figures `json:"training"`
-	// Manifest is the YAML that applies the settings. It is empty for today's.
+	// Manifest is the YAML that applies the settings. It is empty for today's, and for Unconfirmed ones.
 	Manifest string `json:"manifest,omitempty"`
 }
 
@@ -148,7 +156,7 @@ type Day struct {
 	StepSeconds int32     `json:"stepSeconds"`
 	// Needed is the most replicas that the load needed in each step, or -1 if the load is unknown.
 	Needed []float32 `json:"needed"`
-	// Current, Recommended and AutoScaler are the ready replicas under each Option at that moment.
+	// Current, Recommended and AutoScaler are the fewest ready replicas in each step under each Option.
 	Current     []int32 `json:"current"`
 	Recommended []int32 `json:"recommended,omitempty"`
 	AutoScaler  []int32 `json:"autoScaler,omitempty"`
