@@ -3,6 +3,7 @@ package prometheus
 import (
 	"errors"
 	"fmt"
+	"net/http"
 	"net/url"
 	"regexp"
 
@@ -44,6 +45,9 @@ type Endpoint struct {
 	// the same scheme and host only.
 	HTTPClientConfig config.HTTPClientConfig `yaml:",inline"`
 	CloudCredentials `yaml:",inline"`
+	// Transport, if set, replaces all of HTTPClientConfig but its headers. The kubectl plugin sets it to reach
+	// a Service through the API server.
+	Transport http.RoundTripper `yaml:"-"`
 }
 
 // DefaultEndpoint returns an endpoint with the defaults of Prometheus' HTTP client, and nothing else.

@@ -1,6 +1,7 @@
 package prometheus
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"net"
@@ -25,6 +26,10 @@ const (
 // newTransport returns the HTTP transport of an endpoint, with its parameters and credentials.
 func newTransport(e *Endpoint) (http.RoundTripper, error) {
 	cfg := e.HTTPClientConfig
+	if e.Transport != nil {
+		headers := cmp.Or(cfg.HTTPHeaders, &config.Headers{})
+		return &paramsTransport{next: config.NewHeadersRoundTripper(headers, e.Transport), params: e.Params}, nil
+	}
 	cfg.OAuth2 = nil
 	base, err := config.NewRoundTripperFromConfig(cfg, e.Name,
 		config.WithDialContextFunc((&net.Dialer{Timeout: dialTimeout}).DialContext), config.WithUserAgent(userAgent))

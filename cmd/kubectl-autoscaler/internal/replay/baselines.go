@@ -7,6 +7,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history"
 	"example.com/platform/autoscale-operator/scaling/simulate"
 )
 
@@ -71,14 +72,14 @@ func (o *options) baselineFromFile(ctx context.Context, s *input, with string) (
 			given.profiles[name] = p
 		}
 	}
-	a, profiles, err := s.platform.prepare(given.autoscalers[0], given.profiles)
+	a, profiles, err := s.platform.Prepare(given.autoscalers[0], given.profiles)
 	if err != nil {
 		return baseline{}, err
 	}
 	names := metricNames(a)
 	wanted := make([]wantedMetric, len(names))
 	for i, name := range names {
-		wanted[i] = wantedMetric{name, usageOf(&a.Spec.Metrics[i], profiles[i])}
+		wanted[i] = wantedMetric{name, history.UsageOf(&a.Spec.Metrics[i], profiles[i])}
 	}
 	metrics, err := s.metricIndexes(wanted)
 	if err != nil {

@@ -17,9 +17,9 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/installation"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/report"
-	"example.com/platform/autoscale-operator/internal/loadfile"
 	"example.com/platform/autoscale-operator/scaling/simulate"
 )
 
@@ -62,18 +62,11 @@ type Platform struct {
 type options struct {
 	streams    cli.Streams
 	platform   *Platform
-	now        func() time.Time
 	files      []string
 	name       string
 	namespace  string
 	config     string
-	loads      []string
-	columns    []string
-	format     loadfile.Options
-	prometheus string
-	connection connectionFlags
-	from, to   string
-	step       time.Duration
+	source     history.Source
 	readyAfter time.Duration
 	replicas   int32
 	compare    []string
@@ -84,8 +77,6 @@ type options struct {
 
 const maxReadyAfter = 24 * time.Hour
 
-var errOneSource = errors.New("specify exactly one of --load FILE and --prometheus URL")
-
 var formats = map[string]func(io.Writer, *report.Options) report.Writer{
 	"table": report.NewTable, "chart": report.NewText, "csv": report.NewCSV, "json": report.NewJSON,
 	"html": report.NewHTML, "svg": report.NewSVG, "png": report.NewPNG,
@@ -93,7 +84,8 @@ var formats = map[string]func(io.Writer, *report.Options) report.Writer{
 
 // Command returns the replay command. If platform is nil, it has no --config flag.
 func Command(streams cli.Streams, platform *Platform) *cobra.Command {
-	o := &options{streams: streams, platform: platform, now: time.Now}
+	o := &options{streams: streams, platform: platform}
+	o.source = history.Source{Stdin: streams.In, Now: time.Now(), Warn: o.warn}
 	c := &cobra.Command{
 		Use:     "replay [NAME]",
 		Short:   "Simulate an AutoScaler on recorded load and compare it with others",
@@ -113,14 +105,12 @@ func Command(streams cli.Streams, platform *Platform) *cobra.Command {
 	if platform != nil {
 		flags.StringVar(&o.config, "config", "", "Helm values of the operator's chart, or its configuration file, for the defaults, limits and label matchers.")
 	}
-	flags.StringArrayVar(&o.loads, "load", nil, "The recorded load: the JSON of a range query, or CSV; - for standard input. With several metrics METRIC=FILE for each, or one CSV whose first line names them. The arrivals of a backlog are METRIC:arrivals.")
-	flags.StringArrayVar(&o.columns, "column", nil, "Name or position of the CSV column with the load, if there are several. With several metrics METRIC=COLUMN for each.")
-	flags.AddFlagSet(o.format.Flags())
-	flags.StringVar(&o.prometheus, "prometheus", "", "URL of a Prometheus to read the load from, using the profiles' queries.")
-	o.connection.add(flags)
-	flags.StringVar(&o.from, "from", "", "Start of the replay: RFC 3339 (2026-11-27T08:00:00Z), Unix seconds, or a duration before now (168h).")
-	flags.StringVar(&o.to, "to", "", "End of the replay, in the same formats. Defaults to now with --prometheus.")
-	flags.DurationVar(&o.step, "step", 0, "Time between two recorded values. Defaults to the poll interval with --prometheus, and is detected in files.")
+	o.source.AddFileFlags(flags)
+	flags.StringVar(&o.source.Prometheus, "prometheus", "", "URL of a Prometheus to read the load from, using the profiles' queries.")
+	o.source.Connection.AddFlags(flags)
+	flags.StringVar(&o.source.From, "from", "", "Start of the replay: RFC 3339 (2026-11-27T08:00:00Z), Unix seconds, or a duration before now (168h).")
+	flags.StringVar(&o.source.To, "to", "", "End of the replay, in the same formats. Defaults to now with --prometheus.")
+	flags.DurationVar(&o.source.Step, "step", 0, "Time between two recorded values. Defaults to the poll interval with --prometheus, and is detected in files.")
 	flags.DurationVar(&o.readyAfter, "ready-after", 30*time.Second, "Time that a new pod takes to become ready.")
 	flags.Int32Var(&o.replicas, "replicas", 0, "Initial replica count. Defaults to minReplicas.")
 	flags.StringArrayVar(&o.compare, "compare", nil, "Baseline to compare with: hpa for an HPA with the same bounds and targets, forecast for the same AutoScaler with a forecast, or a file with a HorizontalPodAutoscaler or another AutoScaler. Can be repeated.")
@@ -138,14 +128,14 @@ func (o *options) validateFlags() error {
 	switch {
 	case !known:
 		return fmt.Errorf("--output %q: it must be one of %s", o.output, strings.Join(slices.Sorted(maps.Keys(formats)), ", "))
-	case o.prometheus != "" && len(o.loads) > 0:
-		return errOneSource
-	case o.prometheus != "" && o.from == "":
+	case o.source.Prometheus != "" && len(o.source.Loads) > 0:
+		return history.ErrOneSource
+	case o.source.Prometheus != "" && o.source.From == "":
 		return errors.New("--prometheus requires --from, as in --from 168h")
 	case o.readyAfter < 0 || o.readyAfter > maxReadyAfter:
 		return fmt.Errorf("--ready-after %s: it must be from 0s to %s", o.readyAfter, maxReadyAfter)
-	case o.step < 0 || o.step > 0 && o.step < time.Second:
-		return fmt.Errorf("--step %s: it must be at least 1s", o.step)
+	case o.source.Step < 0 || o.source.Step > 0 && o.source.Step < time.Second:
+		return fmt.Errorf("--step %s: it must be at least 1s", o.source.Step)
 	case o.replicas < 0:
 		return fmt.Errorf("--replicas %d: it must be at least 1", o.replicas)
 	case o.output == "png" && cli.IsTerminal(o.streams.Out):
@@ -153,6 +143,8 @@ func (o *options) validateFlags() error {
 	}
 	return nil
 }
+
+func (o *options) warn(text string) { fmt.Fprintln(o.streams.Err, "warning:", cli.Escape(text)) }
 
 func (o *options) run(ctx context.Context) error {
 	if err := o.validateFlags(); err != nil {
@@ -172,23 +164,23 @@ func (o *options) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	load, err := o.openLoad(ctx, in)
+	load, err := o.source.Open(ctx, in.subject())
 	if err != nil {
 		return err
 	}
-	defer load.close()
+	defer load.Close()
 	in.warnOfBacklogs(o.warn)
-	if o.prometheus == "" {
+	if o.source.Prometheus == "" {
 		in.explainLoads(o.streams.Err)
 	}
 	return o.simulate(ctx, in, baselines, load)
 }
 
-func (o *options) simulate(ctx context.Context, in *input, baselines []baseline, load *load) error {
+func (o *options) simulate(ctx context.Context, in *input, baselines []baseline, load *history.Load) error {
 	autoscalers := []simulate.Autoscaler{simulate.NewPolicy(in.autoscaler, in.profiles, inOrder(len(in.profiles)))}
 	opts := in.reportOptions()
 	opts.Missing = cli.NewColor(o.streams.Out).Red("×")
-	opts.Interval = max(time.Second, min(opts.Interval, load.step()))
+	opts.Interval = max(time.Second, min(opts.Interval, load.Step()))
 	for _, r := range baselines {
 		autoscalers = append(autoscalers, r.autoscaler)
 		opts.Autoscalers = append(opts.Autoscalers, r.name)
@@ -200,9 +192,9 @@ func (o *options) simulate(ctx context.Context, in *input, baselines []baseline,
 	}
 	out := bufio.NewWriterSize(o.streams.Out, 64<<10)
 	writer := formats[o.output](out, opts)
-	to := &recorder{Writer: writer, summaries: make([]simulate.Summary, len(autoscalers)), progress: newProgress(o.streams, o.output, load.fractionRead)}
+	to := &recorder{Writer: writer, summaries: make([]simulate.Summary, len(autoscalers)), progress: newProgress(o.streams, o.output, load.FractionRead)}
 	err := simulate.Run(ctx, simulate.Options{
-		Start: load.start(), Capacities: in.capacities, Replicas: replicas, ReadyAfter: o.readyAfter,
+		Start: load.Start(), Capacities: in.capacities, Replicas: replicas, ReadyAfter: o.readyAfter,
 		Faults: simulate.Faults{Failing: float64(o.fail), Late: float64(o.late)},
 	}, load, autoscalers, to)
 	to.progress.clear()

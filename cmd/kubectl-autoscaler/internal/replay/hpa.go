@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
@@ -13,6 +12,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/loader"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/manifest"
 	"example.com/platform/autoscale-operator/scaling/simulate"
 	"example.com/platform/autoscale-operator/scaling/simulate/hpa"
@@ -36,7 +37,7 @@ func (s *input) equivalentHPA() (baseline, error) {
 		if s.isBacklog(i) {
 			return baseline{}, fmt.Errorf("metric %q is a backlog, which an HPA does not support; pass your own HPA as a file", m.Name)
 		}
-		target, err := resource.ParseQuantity(targetOf(m))
+		target, err := resource.ParseQuantity(history.TargetOf(m))
 		if err != nil {
 			return baseline{}, fmt.Errorf("metric %q: %w", m.Name, err)
 		}
@@ -45,22 +46,9 @@ func (s *input) equivalentHPA() (baseline, error) {
 	return newHPABaseline(defaultHPA, hpa.Spec(a.Spec.MinReplicas, a.Spec.MaxReplicas, metrics), inOrder(len(metrics)))
 }
 
-func targetOf(m *v1alpha1.MetricSpec) string {
-	switch target := m.SourceTarget(); {
-	case target == nil:
-		return m.TargetPerReplica
-	case target.Type == v1alpha1.TargetUtilization:
-		return strconv.Itoa(int(target.AverageUtilization))
-	case target.Type == v1alpha1.TargetValue:
-		return string(target.Value)
-	default:
-		return string(target.AverageValue)
-	}
-}
-
 // baselineFromHPA validates an HPA as the API server would.
 func (s *input) baselineFromHPA(from *manifest.Document) (baseline, error) {
-	h, err := decodeHPA(from)
+	h, err := loader.DecodeHPA(from)
 	if err != nil {
 		return baseline{}, err
 	}
@@ -76,7 +64,7 @@ func (s *input) baselineFromHPA(from *manifest.Document) (baseline, error) {
 		errs = append(errs, field.Required(target.Child("name"), ""))
 	}
 	if len(errs) > 0 {
-		return baseline{}, withPositions(from, errs)
+		return baseline{}, loader.WithPositions(from, errs)
 	}
 	indexes, err := s.metricIndexes(wanted)
 	if err != nil {
@@ -107,7 +95,7 @@ func toTotals(h *autoscalingv2.HorizontalPodAutoscalerSpec) (wanted []wantedMetr
 			}
 			continue
 		}
-		average := averageOf(target, w.usage.isRelative)
+		average := averageOf(target, w.usage.IsRelative)
 		if average.Sign() <= 0 {
 			source := strings.ToLower(string(m.Type[:1])) + string(m.Type[1:])
 			errs = append(errs, field.Required(path.Child(source, "target"), "set averageUtilization or averageValue, as its type says, to a value above 0"))
@@ -130,7 +118,8 @@ func averageOf(target *autoscalingv2.MetricTarget, isRelative bool) resource.Qua
 // identifyHPAMetric returns no target if the source of the metric's type is not set.
 func identifyHPAMetric(m *autoscalingv2.MetricSpec) (wantedMetric, *autoscalingv2.MetricTarget) {
 	ofResource := func(name corev1.ResourceName, container string, target *autoscalingv2.MetricTarget) (wantedMetric, *autoscalingv2.MetricTarget) {
-		return wantedMetric{string(name), resourceUsage{v1alpha1.ResourceName(name), container, target.Type == autoscalingv2.UtilizationMetricType}}, target
+		usage := history.Usage{Resource: v1alpha1.ResourceName(name), Container: container, IsRelative: target.Type == autoscalingv2.UtilizationMetricType}
+		return wantedMetric{string(name), usage}, target
 	}
 	switch {
 	case m.Type == autoscalingv2.ResourceMetricSourceType && m.Resource != nil:
@@ -162,7 +151,7 @@ func newHPABaseline(name string, given *autoscalingv2.HorizontalPodAutoscalerSpe
 // wantedMetric is a metric of a baseline, for which the recording must have the load.
 type wantedMetric struct {
 	name  string
-	usage resourceUsage
+	usage history.Usage
 }
 
 // metricIndexes finds the recorded metric for each of a baseline's. CPU and memory go by what they measure, because
@@ -172,7 +161,7 @@ func (s *input) metricIndexes(wanted []wantedMetric) ([]int, error) {
 	var indexes []int
 	for _, w := range wanted {
 		i := slices.IndexFunc(inOrder(len(own)), func(i int) bool { return s.isRecordedAs(w, i) })
-		if i < 0 && len(wanted) == 1 && len(own) == 1 && w.usage == usageOf(&own[0], s.profiles[0]) {
+		if i < 0 && len(wanted) == 1 && len(own) == 1 && w.usage == history.UsageOf(&own[0], s.profiles[0]) {
 			i = 0
 		}
 		if i < 0 {
@@ -185,7 +174,7 @@ func (s *input) metricIndexes(wanted []wantedMetric) ([]int, error) {
 
 func (s *input) isRecordedAs(w wantedMetric, i int) bool {
 	m := &s.autoscaler.Spec.Metrics[i]
-	if usage := usageOf(m, s.profiles[i]); usage.resource != "" && w.usage.resource != "" {
+	if usage := history.UsageOf(m, s.profiles[i]); usage.Resource != "" && w.usage.Resource != "" {
 		return usage == w.usage
 	}
 	return m.Name == w.name ||

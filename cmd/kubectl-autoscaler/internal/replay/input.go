@@ -3,7 +3,6 @@ package replay
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"strings"
@@ -13,7 +12,9 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/installation"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/loader"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/manifest"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/report"
 	"example.com/platform/autoscale-operator/scaling/simulate"
@@ -26,21 +27,10 @@ type input struct {
 	// profiles[i] belongs to metric i. It is nil if the files lack it.
 	profiles   []*v1alpha1.MetricProfile
 	objects    objects
-	platform   platform
+	platform   loader.Platform
 	capacities []simulate.Capacity
 	// lacksNamespace is true if neither the manifest nor a flag names one.
 	lacksNamespace bool
-}
-
-// platform has the operator's defaults and validation.
-type platform struct {
-	validate func(obj any) field.ErrorList
-	defaults v1alpha1.Defaults
-	limits   v1alpha1.Limits
-	// chartProfiles stand in for the profiles of these names that the files lack.
-	chartProfiles map[string]*v1alpha1.MetricProfile
-	// namespace applies to AutoScalers without one.
-	namespace string
 }
 
 // readInput loads the selected AutoScaler and its profiles.
@@ -63,7 +53,7 @@ func (o *options) readInput(ctx context.Context) (*input, error) {
 		return nil, fmt.Errorf("the AutoScaler is in namespace %q, but --namespace is %q; leave one of them out", namespace, o.namespace)
 	}
 	s.lacksNamespace = namespace == "" && o.namespace == ""
-	if s.autoscaler, s.profiles, err = s.platform.prepare(chosen, given.profiles); err != nil {
+	if s.autoscaler, s.profiles, err = s.platform.Prepare(chosen, given.profiles); err != nil {
 		return nil, err
 	}
 	for i, p := range s.profiles {
@@ -74,18 +64,31 @@ func (o *options) readInput(ctx context.Context) (*input, error) {
 	return s, nil
 }
 
-func (o *options) readPlatform(ctx context.Context) (platform, error) {
-	p := platform{limits: v1alpha1.DefaultLimits, validate: func(any) field.ErrorList { return nil }, namespace: cmp.Or(o.namespace, metav1.NamespaceDefault)}
+func (o *options) readPlatform(ctx context.Context) (loader.Platform, error) {
+	p := loader.Platform{Limits: v1alpha1.DefaultLimits, Validate: func(any) field.ErrorList { return nil }, Namespace: cmp.Or(o.namespace, metav1.NamespaceDefault)}
 	in, err := installation.Read(o.config)
 	if err != nil {
 		return p, err
 	}
-	if p.chartProfiles, err = in.ChartProfiles(); err != nil || o.platform == nil {
+	if p.ChartProfiles, err = in.ChartProfiles(); err != nil || o.platform == nil {
 		return p, err
 	}
-	p.validate = func(obj any) field.ErrorList { return o.platform.Validate(ctx, obj) }
-	p.defaults, p.limits, err = o.platform.Defaults(in)
+	p.Validate = func(obj any) field.ErrorList { return o.platform.Validate(ctx, obj) }
+	p.Defaults, p.Limits, err = o.platform.Defaults(in)
 	return p, err
+}
+
+// subject describes the AutoScaler for reading its load.
+func (s *input) subject() *history.Subject {
+	subject := &history.Subject{AutoScaler: s.autoscaler, Profiles: s.profiles, ChartProfiles: s.platform.ChartProfiles, LacksNamespace: s.lacksNamespace}
+	for _, d := range s.objects.deployments {
+		for _, resource := range []v1alpha1.ResourceName{v1alpha1.ResourceCPU, v1alpha1.ResourceMemory} {
+			if d.Object.GetName() == s.autoscaler.Spec.TargetRef.Name && d.Text("spec.template.spec.resources.requests."+string(resource)) != "" {
+				subject.PodLevelRequests = append(subject.PodLevelRequests, resource)
+			}
+		}
+	}
+	return subject
 }
 
 func choose(all []*manifest.Document, name, where string) (*manifest.Document, error) {
@@ -103,56 +106,6 @@ func choose(all []*manifest.Document, name, where string) (*manifest.Document, e
 		return nil, fmt.Errorf("%s: has several AutoScalers; name one of %s", where, strings.Join(names, ", "))
 	}
 	return nil, fmt.Errorf("%s: has no AutoScaler %q; it has %s", where, name, strings.Join(names, ", "))
-}
-
-// prepare decodes, defaults and validates an AutoScaler and its profiles as admission would.
-func (p *platform) prepare(from *manifest.Document, profiles map[string]*manifest.Document) (*v1alpha1.AutoScaler, []*v1alpha1.MetricProfile, error) {
-	a, err := decodeAutoScaler(from)
-	if err != nil {
-		return nil, nil, err
-	}
-	a.Namespace = cmp.Or(a.Namespace, p.namespace)
-	v1alpha1.Default(a, p.defaults)
-	if errs := append(p.validate(a), spec.ValidateAutoScaler(a, p.limits)...); len(errs) > 0 {
-		return nil, nil, withPositions(from, errs)
-	}
-	used := make([]*v1alpha1.MetricProfile, len(a.Spec.Metrics))
-	for i := range used {
-		if used[i], err = p.profile(a.Spec.Metrics[i].MetricProfileRef, profiles); err != nil {
-			return nil, nil, err
-		}
-		if used[i] == nil {
-			continue
-		}
-		if errs := spec.CheckParameters(a, i, used[i]); len(errs) > 0 {
-			return nil, nil, withPositions(from, errs)
-		}
-	}
-	return a, used, nil
-}
-
-// profile returns a profile of the files or else of the chart, or nil.
-func (p *platform) profile(name string, profiles map[string]*manifest.Document) (*v1alpha1.MetricProfile, error) {
-	given, ok := profiles[name]
-	if !ok || name == "" {
-		return p.chartProfiles[name], nil
-	}
-	profile, err := decodeProfile(given)
-	if err != nil {
-		return nil, err
-	}
-	if errs := append(p.validate(profile), spec.ValidateMetricProfile(profile)...); len(errs) > 0 {
-		return nil, withPositions(given, errs)
-	}
-	return profile, nil
-}
-
-func withPositions(d *manifest.Document, errs field.ErrorList) error {
-	all := make([]error, len(errs))
-	for i, err := range errs {
-		all[i] = fmt.Errorf("%s: %w", d.Find(err.Field), err)
-	}
-	return errors.Join(all...)
 }
 
 func (s *input) reportOptions() *report.Options {
@@ -184,7 +137,7 @@ func (s *input) warnOfBacklogs(warn func(string)) {
 func (s *input) explainLoads(out io.Writer) {
 	for i := range s.autoscaler.Spec.Metrics {
 		if m := &s.autoscaler.Spec.Metrics[i]; m.SourceTarget() != nil {
-			fmt.Fprintf(out, "note: metric %s: the load is read as %s\n", m.Name, cli.Escape(describeLoad(m)))
+			fmt.Fprintf(out, "note: metric %s: the load is read as %s\n", m.Name, cli.Escape(history.DescribeLoad(m)))
 		}
 	}
 }

@@ -151,16 +151,19 @@ func TestHistory(t *testing.T) {
 		assert.Contains(t, *lastQuery.Load(), "container_memory_working_set_bytes")
 		assert.NotContains(t, *lastQuery.Load(), "kube_pod_container_resource_requests")
 	})
+	t.Run("narrows the chart's query to a container", func(t *testing.T) {
+		succeed(t, replay(withMetric(t, containerSource), "-n", "shop")...)
+		assert.Contains(t, *lastQuery.Load(), `container="app"`)
+	})
 	deployment := file(t, "deployment.yaml", "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}\nspec: {template: {spec: {resources: {requests: {cpu: 1}}}}}\n")
 	for name, tc := range map[string]struct {
 		args []string
 		want string
 	}{
 		"no namespace":       {replay(withMetric(t, cpuSource)), "has no namespace, which its queries need; pass it with --namespace"},
-		"a container":        {replay(withMetric(t, containerSource), "-n", "shop"), "export the cpu usage of the container app in cores, added up over all pods, and pass it with --load"},
 		"an adapter":         {replay(withMetric(t, podsSource), "-n", "shop"), "a metric of type Pods has no query for its history; export rps added up over all pods"},
 		"an empty total":     {replay(withMetric(t, cpuSource), "-n", "typo"), "a cpu request on every container"},
-		"pod-level requests": {replay(withMetric(t, cpuSource), "-n", "shop", "-f", deployment), "the Deployment has a pod-level cpu request"},
+		"pod-level requests": {replay(withMetric(t, cpuSource), "-n", "shop", "-f", deployment), "the workload has a pod-level cpu request"},
 	} {
 		t.Run("says what to pass for "+name, func(t *testing.T) {
 			_, message, code := run(t, "", tc.args...)

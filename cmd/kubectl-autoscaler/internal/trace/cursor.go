@@ -27,9 +27,11 @@ type Cursor struct {
 	current  Row
 	started  bool
 	// step is how long a row stays valid, in microseconds.
-	step  int64
-	ended bool
-	err   error
+	step int64
+	// interval is the most frequent time between two rows, or 0 if there is only one.
+	interval int64
+	ended    bool
+	err      error
 }
 
 // NewCursor starts before the first row. A row is valid until the next one, but for at most step. If step is 0,
@@ -40,6 +42,7 @@ func NewCursor(rows Rows, step time.Duration) (*Cursor, error) {
 	for len(c.buffered) < lookAhead && c.read() {
 		continue
 	}
+	c.interval = usualInterval(c.buffered)
 	switch {
 	case c.err != nil:
 		c.stop()
@@ -57,9 +60,8 @@ func NewCursor(rows Rows, step time.Duration) (*Cursor, error) {
 	return c, nil
 }
 
-// detectStep returns the most frequent interval between rows, times 1.5 if the intervals are irregular. It
-// returns 0 for a single row.
-func detectStep(rows []Row) int64 {
+// usualInterval returns the most frequent interval between rows, or 0 for a single row.
+func usualInterval(rows []Row) int64 {
 	count := map[int64]int{}
 	for i := 1; i < len(rows); i++ {
 		count[rows[i].At-rows[i-1].At]++
@@ -70,8 +72,14 @@ func detectStep(rows []Row) int64 {
 			usual = step
 		}
 	}
-	for step := range count {
-		if step%usual != 0 {
+	return usual
+}
+
+// detectStep returns the usual interval, times 1.5 if the intervals are irregular.
+func detectStep(rows []Row) int64 {
+	usual := usualInterval(rows)
+	for i := 1; i < len(rows); i++ {
+		if (rows[i].At-rows[i-1].At)%usual != 0 {
 			return usual + usual/2
 		}
 	}
@@ -123,6 +131,11 @@ func (c *Cursor) Next(at int64) (next int64, ok bool) {
 
 // Step returns how long a row stays valid.
 func (c *Cursor) Step() time.Duration { return time.Duration(c.step) * time.Microsecond }
+
+// Interval returns the usual time between two rows, but at most Step.
+func (c *Cursor) Interval() time.Duration {
+	return time.Duration(min(cmp.Or(c.interval, c.step), c.step)) * time.Microsecond
+}
 
 // shift drops the first buffered row. If that empties the buffer, it reads the next row into spare.
 func (c *Cursor) shift(spare []Cell) {

@@ -1,6 +1,7 @@
 package trace
 
 import (
+	"cmp"
 	"context"
 	"crypto/x509"
 	"errors"
@@ -46,6 +47,8 @@ type Query struct {
 	Expr     string
 	From, To time.Time // To is exclusive
 	Step     time.Duration
+	// PointsPerQuery is the length of one request. It defaults to maxPoints.
+	PointsPerQuery int
 	// Series selects a series. If nil, there must be exactly one.
 	Series Labels
 }
@@ -57,7 +60,7 @@ func (q *Query) start() time.Time {
 	return time.UnixMilli((q.From.Add(time.Millisecond-1).UnixMilli() + step - 1) / step * step)
 }
 
-// Range splits q into requests of at most maxPoints and streams the responses.
+// Range splits q into requests of at most PointsPerQuery and streams the responses.
 func (s *Server) Range(ctx context.Context, q Query, warn func(string)) Rows {
 	return func(yield func(Row, error) bool) {
 		warned := map[string]bool{}
@@ -69,8 +72,9 @@ func (s *Server) Range(ctx context.Context, q Query, warn func(string)) Rows {
 		}
 		var order orderChecker
 		q.Step = q.Step.Truncate(time.Millisecond) // the precision of the API
-		for from := q.start(); from.Before(q.To); from = from.Add(maxPoints * q.Step) {
-			to := from.Add(min((maxPoints-1)*q.Step, (q.To.Sub(from) - time.Nanosecond).Truncate(q.Step)))
+		length := time.Duration(cmp.Or(q.PointsPerQuery, maxPoints)) * q.Step
+		for from := q.start(); from.Before(q.To); from = from.Add(length) {
+			to := from.Add(min(length-q.Step, (q.To.Sub(from) - time.Nanosecond).Truncate(q.Step)))
 			for row, err := range s.queryRange(ctx, q, from, to, once) {
 				if err == nil {
 					err = order.check(row.At)

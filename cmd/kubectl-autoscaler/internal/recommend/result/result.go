@@ -47,7 +47,7 @@ const (
 	Keep Outcome = "Keep"
 	// Unconfirmed means that other settings were better on the training days, but not on the test days.
 	Unconfirmed Outcome = "Unconfirmed"
-	// OverBudget means that no settings meet the requested limit of shortage. The best ones come closest.
+	// OverBudget means that no settings meet the requested limit of shortage.
 	OverBudget Outcome = "OverBudget"
 	// TooLittleHistory means that there are too few days to choose settings and test them.
 	TooLittleHistory Outcome = "TooLittleHistory"
@@ -83,7 +83,7 @@ type Replay struct {
 	ReadyAfterSeconds float64 `json:"readyAfterSeconds"`
 	// Current has today's settings.
 	Current Option `json:"current"`
-	// Recommended has the chosen settings for the same autoscaler. It is set unless the outcome is Keep.
+	// Recommended has the chosen settings for the same autoscaler. It is set if the outcome is Change or Unconfirmed.
 	Recommended *Option `json:"recommended,omitempty"`
 	// AutoScaler is set for an HPA or a ScaledObject if an AutoScaler was better than its best settings on
 	// the training days.
@@ -105,7 +105,7 @@ type Period struct {
 
 // Option is a choice of settings, and how it did.
 type Option struct {
-	// Outcome is Change, Unconfirmed or OverBudget. It is empty for today's settings.
+	// Outcome is Change or Unconfirmed. It is empty for today's settings.
 	Outcome  Outcome  `json:"outcome,omitempty"`
 	Settings Settings `json:"settings"`
 	// Changes lists the differences from today's settings, for example "cpu target 60% -> 75%".
@@ -139,7 +139,8 @@ type Figures struct {
 	Replicas float64 `json:"replicas"`
 	Cores    float64 `json:"cores"`
 	// ShortMinutes is the time in which fewer replicas were ready than the load needed.
-	ShortMinutes float64 `json:"shortMinutes"`
+	ShortMinutes       float64 `json:"shortMinutes"`
+	ShortMinutesPerDay float64 `json:"shortMinutesPerDay"`
 }
 
 // Candidate is a point in the chart of cost against shortage.

@@ -1,4 +1,4 @@
-package replay
+package history
 
 import (
 	"context"
@@ -17,13 +17,13 @@ import (
 )
 
 // openFiles finds each column in one of the files.
-func (o *options) openFiles(ctx context.Context, l *load, s *input, from, to time.Time) error {
-	chosen, err := l.parseColumnFlags(o.columns)
+func (o *Source) openFiles(ctx context.Context, l *Load, s *Subject, from, to time.Time) error {
+	chosen, err := l.parseColumnFlags(o.Columns)
 	if err != nil {
 		return err
 	}
 	var files []*trace.File
-	for _, text := range o.loads {
+	for _, text := range o.Loads {
 		names, path := l.parseFlag(text)
 		if err := l.checkMetricName(path); err != nil {
 			return err
@@ -37,13 +37,13 @@ func (o *options) openFiles(ctx context.Context, l *load, s *input, from, to tim
 		if err != nil {
 			return withFileName(file.Name(), err)
 		}
-		cursor, err := trace.NewCursor(trace.Between(file.Rows(ctx, l.assign(found)...), from, to), o.step)
+		cursor, err := trace.NewCursor(trace.Between(file.Rows(ctx, l.assign(found)...), from, to), o.Step)
 		if err != nil {
 			return withFileName(file.Name(), err)
 		}
 		l.add(cursor)
-		if file.Table != nil && file.Table.AssumesUTC() && len(s.autoscaler.Spec.Schedules) > 0 {
-			o.warn(file.Name() + ": its times have no zone and were read as UTC; if they are local, pass --timezone so that the schedules line up")
+		if file.Table != nil && file.Table.AssumesUTC() && len(s.AutoScaler.Spec.Schedules) > 0 {
+			o.Warn(file.Name() + ": its times have no zone and were read as UTC; if they are local, pass --timezone so that the schedules line up")
 		}
 	}
 	for _, w := range l.columns {
@@ -51,7 +51,7 @@ func (o *options) openFiles(ctx context.Context, l *load, s *input, from, to tim
 			return fmt.Errorf("no load is recorded for %s; pass it with --load %s=FILE", w.name, w.name)
 		}
 	}
-	l.fractionRead = func(time.Time) float64 {
+	l.FractionRead = func(time.Time) float64 {
 		sum := 0.0
 		for _, file := range files {
 			sum += file.Progress()
@@ -62,24 +62,24 @@ func (o *options) openFiles(ctx context.Context, l *load, s *input, from, to tim
 }
 
 // openTimes reads the times of the first file and none of its values.
-func (o *options) openTimes(ctx context.Context, l *load, from, to time.Time) error {
-	file, err := o.openFile(ctx, l, o.loads[0], nil)
+func (o *Source) openTimes(ctx context.Context, l *Load, from, to time.Time) error {
+	file, err := o.openFile(ctx, l, o.Loads[0], nil)
 	if err != nil {
 		return err
 	}
-	cursor, err := trace.NewCursor(trace.Between(file.Rows(ctx), from, to), o.step)
+	cursor, err := trace.NewCursor(trace.Between(file.Rows(ctx), from, to), o.Step)
 	if err != nil {
 		return withFileName(file.Name(), err)
 	}
 	l.add(cursor)
-	l.fractionRead = func(time.Time) float64 { return file.Progress() }
+	l.FractionRead = func(time.Time) float64 { return file.Progress() }
 	return nil
 }
 
-func (o *options) openFile(ctx context.Context, l *load, path string, series trace.Labels) (*trace.File, error) {
-	format := o.format
-	format.Warn = o.warn
-	file, err := trace.Open(ctx, path, trace.Options{Options: format, Stdin: o.streams.In, Series: series})
+func (o *Source) openFile(ctx context.Context, l *Load, path string, series trace.Labels) (*trace.File, error) {
+	format := o.Format
+	format.Warn = o.Warn
+	file, err := trace.Open(ctx, path, trace.Options{Options: format, Stdin: o.Stdin, Series: series})
 	if err == nil {
 		l.stop = append(l.stop, file.Close)
 	}
@@ -95,7 +95,7 @@ func withFileName(path string, err error) error {
 	return fmt.Errorf("%s: %w", cli.Escape(path), err)
 }
 
-func (l *load) names() []string {
+func (l *Load) names() []string {
 	names := make([]string, len(l.columns))
 	for i := range l.columns {
 		names[i] = l.columns[i].name
@@ -105,7 +105,7 @@ func (l *load) names() []string {
 
 // parseFlag parses METRIC=FILE or FILE and returns the columns to look for. A plain FILE supplies all unassigned
 // columns.
-func (l *load) parseFlag(text string) (names []string, path string) {
+func (l *Load) parseFlag(text string) (names []string, path string) {
 	if name, path, ok := strings.Cut(text, "="); ok && slices.Contains(l.names(), name) {
 		return []string{name}, path
 	}
@@ -118,7 +118,7 @@ func (l *load) parseFlag(text string) (names []string, path string) {
 }
 
 // parseColumnFlags parses METRIC=COLUMN, or COLUMN if there is one metric.
-func (l *load) parseColumnFlags(flags []string) (map[string]string, error) {
+func (l *Load) parseColumnFlags(flags []string) (map[string]string, error) {
 	chosen := map[string]string{}
 	for _, text := range flags {
 		switch name, column, ok := strings.Cut(text, "="); {
@@ -134,7 +134,7 @@ func (l *load) parseColumnFlags(flags []string) (map[string]string, error) {
 }
 
 // checkMetricName reports an unknown metric if path looks like METRIC=FILE and no such file exists.
-func (l *load) checkMetricName(path string) error {
+func (l *Load) checkMetricName(path string) error {
 	name, _, ok := strings.Cut(path, "=")
 	if !ok {
 		return nil
@@ -199,7 +199,7 @@ func namedColumns(table *loadfile.Table, names []string, chosen map[string]strin
 }
 
 // assign points the named columns to the next cursor, and returns the file's columns in the order of its cells.
-func (l *load) assign(found map[string]int) []int {
+func (l *Load) assign(found map[string]int) []int {
 	var cells []int
 	for _, name := range slices.Sorted(maps.Keys(found)) {
 		w := &l.columns[slices.Index(l.names(), name)]

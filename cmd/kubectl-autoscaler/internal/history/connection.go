@@ -1,9 +1,10 @@
-package replay
+package history
 
 import (
 	"cmp"
 	"errors"
 	"fmt"
+	"net/http"
 	"net/url"
 	"os"
 	"path/filepath"
@@ -16,21 +17,22 @@ import (
 	"example.com/platform/autoscale-operator/scaling/prometheus"
 )
 
-// connectionFlags say how to connect to the server that --prometheus names.
-type connectionFlags struct {
+// Connection has the flags that say how to connect to the server that --prometheus names.
+type Connection struct {
 	file, tokenFile, caFile string
 	headers                 []string
 }
 
-func (f *connectionFlags) add(flags *pflag.FlagSet) {
+// AddFlags registers the flags.
+func (f *Connection) AddFlags(flags *pflag.FlagSet) {
 	flags.StringVar(&f.tokenFile, "prometheus-token-file", "", "File with a bearer token for --prometheus.")
-	flags.StringVar(&f.caFile, "prometheus-ca-file", "", "File with the certificate of the authority that signed that of --prometheus.")
+	flags.StringVar(&f.caFile, "prometheus-ca-file", "", "File with the CA certificate to trust for --prometheus.")
 	flags.StringArrayVar(&f.headers, "prometheus-header", nil, "HTTP header for --prometheus, such as 'X-Scope-OrgID: shop'. Can be repeated.")
-	flags.StringVar(&f.file, "prometheus-config", "", "YAML file with further settings for --prometheus, in the form of an endpoint of the operator's configuration: oauth2, sigv4, params and so on.")
+	flags.StringVar(&f.file, "prometheus-config", "", "YAML file with more settings for --prometheus, such as oauth2, sigv4 or params, in the format of an endpoint in the operator's configuration.")
 }
 
-// server returns the server at an address, which may contain a user name and a password.
-func (f *connectionFlags) server(address string) (*trace.Server, error) {
+// Server returns the server at an address, which may contain a user name and a password.
+func (f *Connection) Server(address string) (*trace.Server, error) {
 	u, err := url.Parse(address)
 	switch {
 	case err != nil:
@@ -52,8 +54,25 @@ func (f *connectionFlags) server(address string) (*trace.Server, error) {
 	return server, nil
 }
 
+// ServerThrough returns a server that is reached through a transport with credentials of its own.
+func (f *Connection) ServerThrough(transport http.RoundTripper, address string) (*trace.Server, error) {
+	if f.tokenFile != "" || f.caFile != "" {
+		return nil, errors.New("--prometheus-token-file and --prometheus-ca-file need a URL in --prometheus, because the API server passes no credentials on to a Service; use kubectl port-forward")
+	}
+	endpoint, err := f.endpoint()
+	if err != nil {
+		return nil, err
+	}
+	endpoint.Name, endpoint.URL, endpoint.Transport = "prometheus", address, transport
+	server, err := trace.NewServer(endpoint)
+	if err != nil {
+		return nil, fmt.Errorf("--prometheus: %w", err)
+	}
+	return server, nil
+}
+
 // endpoint returns the settings of the file, overridden by the other flags.
-func (f *connectionFlags) endpoint() (*prometheus.Endpoint, error) {
+func (f *Connection) endpoint() (*prometheus.Endpoint, error) {
 	endpoint, err := readEndpoint(f.file)
 	if err != nil {
 		return nil, fmt.Errorf("--prometheus-config: %w", err)

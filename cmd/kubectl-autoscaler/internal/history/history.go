@@ -1,0 +1,143 @@
+// Package history reads the recorded load of an AutoScaler's metrics, from files or from Prometheus.
+package history
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/spf13/pflag"
+
+	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/trace"
+	"example.com/platform/autoscale-operator/internal/loadfile"
+)
+
+// ErrOneSource means that the flags name no source of the load, or two.
+var ErrOneSource = errors.New("specify exactly one of --load FILE and --prometheus URL")
+
+// Subject is the AutoScaler whose load is read.
+type Subject struct {
+	// AutoScaler is valid and defaulted.
+	AutoScaler *v1alpha1.AutoScaler
+	// Profiles[i] belongs to metric i. It is nil if it is missing, or if the metric has another source.
+	Profiles []*v1alpha1.MetricProfile
+	// ChartProfiles have the queries for CPU and memory.
+	ChartProfiles map[string]*v1alpha1.MetricProfile
+	// LacksNamespace is true if the AutoScaler's namespace is only a placeholder.
+	LacksNamespace bool
+	// PodLevelRequests are the resources that the pods are known to request at the pod level.
+	PodLevelRequests []v1alpha1.ResourceName
+}
+
+// Source says where the load is recorded. Most of its fields are the flags of the same names.
+type Source struct {
+	Loads, Columns []string
+	Format         loadfile.Options
+	Prometheus     string
+	Connection     Connection
+	From, To       string
+	Step           time.Duration
+
+	// Server is used instead of connecting to Prometheus, if it is set.
+	Server *trace.Server
+	// PointsPerQuery limits the length of one range query. By default it is what Prometheus allows.
+	PointsPerQuery int
+	Stdin          io.Reader
+	// Now is the time that durations in From and To count back from.
+	Now  time.Time
+	Warn func(text string)
+}
+
+// AddFileFlags registers --load and the flags that say how to read it.
+func (o *Source) AddFileFlags(flags *pflag.FlagSet) {
+	flags.StringArrayVar(&o.Loads, "load", nil, "Recorded load: a CSV file, the JSON of a range query, or - for standard input. With several metrics, pass METRIC=FILE for each, or one CSV file whose header names them. Name a backlog's arrival rate METRIC:arrivals.")
+	flags.StringArrayVar(&o.Columns, "column", nil, "Name or position of the CSV column that holds the load, if there are several. With several metrics, pass METRIC=COLUMN for each.")
+	flags.AddFlagSet(o.Format.Flags())
+}
+
+// Period returns From and To. A time that is not set is zero.
+func (o *Source) Period() (from, to time.Time, err error) {
+	if from, err = o.parseTime("--from", o.From); err != nil {
+		return from, to, err
+	}
+	if to, err = o.parseTime("--to", o.To); err != nil {
+		return from, to, err
+	}
+	if !from.IsZero() && !to.IsZero() && !from.Before(to) {
+		return from, to, fmt.Errorf("--from %s is not before --to %s", o.From, o.To)
+	}
+	return from, to, nil
+}
+
+// Open starts reading the load.
+func (o *Source) Open(ctx context.Context, s *Subject) (*Load, error) {
+	from, to, err := o.Period()
+	if err != nil {
+		return nil, err
+	}
+	l := &Load{columns: s.columns()}
+	switch {
+	case len(l.columns) == 0:
+		err = o.openPeriod(ctx, l, from, to)
+	case o.Prometheus != "":
+		err = s.explainEmpty(l, o.queryPrometheus(ctx, l, s, from, to))
+	case len(o.Loads) > 0:
+		err = o.openFiles(ctx, l, s, from, to)
+	default:
+		err = ErrOneSource
+	}
+	if err != nil {
+		return nil, errors.Join(err, l.Close())
+	}
+	l.rows, l.valid = make([][]trace.Cell, len(l.cursors)), make([]bool, len(l.cursors))
+	return l, nil
+}
+
+// openPeriod supplies only the time, for an AutoScaler that has schedules and no metric.
+func (o *Source) openPeriod(ctx context.Context, l *Load, from, to time.Time) error {
+	if len(o.Loads) > 0 {
+		o.Warn("the AutoScaler has no metric, so --load only sets the period")
+		return o.openTimes(ctx, l, from, to)
+	}
+	if to.IsZero() {
+		to = o.Now.Truncate(time.Second)
+	}
+	if from.IsZero() || !from.Before(to) {
+		return errors.New("the AutoScaler has no metric and needs no load; pass the period with --from and --to, as in --from 168h")
+	}
+	oneRow := func(yield func(trace.Row, error) bool) { yield(trace.Row{At: from.UnixMicro()}, nil) }
+	cursor, err := trace.NewCursor(oneRow, to.Sub(from))
+	if err != nil {
+		return err
+	}
+	l.add(cursor)
+	l.FractionRead = func(at time.Time) float64 { return at.Sub(from).Seconds() / to.Sub(from).Seconds() }
+	return nil
+}
+
+// parseTime accepts RFC 3339, a duration or a number of days before now, or Unix seconds.
+func (o *Source) parseTime(flag, text string) (time.Time, error) {
+	if text == "" {
+		return time.Time{}, nil
+	}
+	if at, err := time.Parse(time.RFC3339Nano, text); err == nil {
+		return at, nil
+	}
+	if ago, err := time.ParseDuration(text); err == nil {
+		return o.Now.Add(-ago.Abs()).Truncate(time.Second), nil
+	}
+	if number, isDays := strings.CutSuffix(text, "d"); isDays {
+		if days, err := strconv.ParseUint(strings.TrimPrefix(number, "-"), 10, 16); err == nil {
+			return o.Now.UTC().AddDate(0, 0, -int(days)).Truncate(time.Second), nil
+		}
+	}
+	if seconds, err := strconv.ParseInt(text, 10, 64); err == nil {
+		return time.Unix(seconds, 0), nil
+	}
+	return time.Time{}, fmt.Errorf("%s %q: write a time as 2026-11-27T08:00:00Z, seconds since 1970, or how long ago, as 168h or 7d", flag, text)
+}
