@@ -25,7 +25,7 @@ func (d *Decision) combine(p *Policy, o *Observation, m *Memory) {
 		if t.Raw > d.Metrics[highestRaw].Raw {
 			highestRaw = i
 		}
-		// A usable metric's limit is at least 1, so it beats an unusable one's 0.
+		// A usable metric's limit is at least 1 unless the workload is idle, so it beats an unusable one's 0.
 		if h := &d.Metrics[highestLimited]; t.Limited > h.Limited || t.Limited == h.Limited && t.Raw > h.Raw {
 			highestLimited = i
 		}
@@ -33,7 +33,7 @@ func (d *Decision) combine(p *Policy, o *Observation, m *Memory) {
 		usable++
 	}
 	switch {
-	case usable == 0 && current < p.MinReplicas:
+	case usable == 0 && current < p.minAwake():
 		d.restore(p, o, m)
 		return
 	case usable == 0:
@@ -71,10 +71,10 @@ func (d *Decision) holdInDoubt(p *Policy, current int32) {
 //
 //	replicas = max(limited(MinReplicas))
 func (d *Decision) restore(p *Policy, o *Observation, m *Memory) {
-	d.Desired, d.Replicas, d.Rule = p.MinReplicas, o.Current, RuleBelowMinReplicas
+	d.Desired, d.Replicas, d.Rule = p.minAwake(), o.Current, RuleBelowMinReplicas
 	for i := range p.Metrics {
 		b := &p.Metrics[i].Behavior
-		limited, rule := p.limit(b, p.MinReplicas, o.Current, o.Now, m)
+		limited, rule := p.limit(b, p.minAwake(), o.Current, o.Now, m)
 		d.Replicas = max(d.Replicas, limited)
 		d.Recheck = earliest(d.Recheck, b.nextStep(rule, o.Now, m))
 	}

@@ -1,5 +1,7 @@
 package scaling
 
+import "time"
+
 // Decide returns how many replicas the workload should have now, and what to remember for
 // the next time. It is total and deterministic: every input gives an answer, the same input
 // the same one, and a policy that cannot be evaluated gives the current count.
@@ -11,11 +13,22 @@ func Decide(p *Policy, o *Observation, m Memory) (Decision, Memory) {
 		return Decision{Desired: o.Current, Replicas: o.Current, Rule: RuleInvalidSpec}, m
 	}
 	m = m.prepare(o.Now, o.Target, p)
-	if o.Current <= 0 {
+	if o.Current < 0 || o.Current == 0 && !o.Idle {
 		// The windows start again, so that the low load of this time does not shrink the resumed workload.
 		return Decision{Desired: o.Current, Replicas: o.Current, Rule: RuleTargetAtZero}, Memory{Target: m.Target, LastDown: m.LastDown}
 	}
-	if len(o.Forecasts) > 0 {
+	if p.MinReplicas == 0 || o.Current == 0 {
+		d, next := p.awake(o, m)
+		d.activate(p, o, &next)
+		return d, next
+	}
+	m.InactiveSince = time.Time{}
+	return p.awake(o, m)
+}
+
+// awake decides as for a workload that must keep running.
+func (p *Policy) awake(o *Observation, m Memory) (Decision, Memory) {
+	if len(o.Forecasts) > 0 && o.Current > 0 {
 		return p.withForecast(o, m)
 	}
 	m.Reactive = nil

@@ -147,9 +147,12 @@ func TestTheRuleIsThatOfTheMetricThatDecides(t *testing.T) {
 
 func TestPolicyThatCannotBeEvaluatedHolds(t *testing.T) {
 	cases := map[string]func(*scaling.Policy){
-		"minimum of 0":             func(p *scaling.Policy) { p.MinReplicas = 0 },
+		"maximum of 0":             func(p *scaling.Policy) { p.MinReplicas, p.MaxReplicas = 0, 0 },
 		"negative minimum":         func(p *scaling.Policy) { p.MinReplicas = -1 },
 		"maximum below minimum":    func(p *scaling.Policy) { p.MaxReplicas = 1 },
+		"negative cooldown":        func(p *scaling.Policy) { p.ScaleToZero.Cooldown = -1 },
+		"negative active minimum":  func(p *scaling.Policy) { p.ScaleToZero.MinActiveReplicas = -1 },
+		"threshold that is NaN":    func(p *scaling.Policy) { p.Metrics[0].Activation = &scaling.Activation{Threshold: math.NaN()} },
 		"no poll interval":         func(p *scaling.Policy) { p.PollInterval = 0 },
 		"negative poll interval":   func(p *scaling.Policy) { p.PollInterval = -1 },
 		"no metrics":               func(p *scaling.Policy) { p.Metrics = nil },

@@ -46,7 +46,7 @@ const (
 	RuleFrozen = "Frozen"
 	// RuleForecastFloor means: the load is expected to grow before new pods are ready.
 	RuleForecastFloor = "ForecastFloor"
-	// RuleTargetAtZero means: the Deployment was scaled to 0 and is left alone.
+	// RuleTargetAtZero means: someone else scaled the workload to 0, and it is left alone.
 	RuleTargetAtZero = "TargetAtZero"
 	// RuleInvalidSpec means: the policy cannot be evaluated, so nothing changes.
 	RuleInvalidSpec = "InvalidSpec"
@@ -87,7 +87,7 @@ type Decision struct {
 	// count there is nothing to write.
 	Replicas int32
 	// Rule is the rule that kept Replicas from being Recommended, the one that
-	// binds last; empty when they are equal.
+	// binds last; empty when they are equal, except for the rules of scaling to zero.
 	Rule string
 	// ValidMetrics of TotalMetrics are fully valid. Both are 0 under
 	// RuleInvalidSpec and RuleTargetAtZero.

@@ -8,9 +8,10 @@ const noise = 1e-9
 
 // demand is what one metric asks for, before the windows and the steps.
 func (p *Policy) demand(i int, o *Observation, m *Memory) MetricTrace {
-	if p.Metrics[i].Semantics == NoLoad {
+	if p.Metrics[i].Semantics == NoLoad || o.Current == 0 && p.Metrics[i].Activation == nil {
 		// With the minimum as the demand, the window keeps a schedule's replicas for a while after its end.
-		return MetricTrace{Validity: Valid, Raw: p.MinReplicas, Tolerated: p.MinReplicas, Bounded: p.MinReplicas}
+		// A metric of the pods has nothing to measure at 0, which is not a failure.
+		return MetricTrace{Validity: Valid, Raw: p.MinReplicas, Tolerated: p.MinReplicas, Bounded: p.minAwake()}
 	}
 	if i >= len(o.Samples) {
 		return MetricTrace{}
@@ -46,7 +47,10 @@ func (s *Sample) trusted(metric *Metric) Validity {
 	if s.Pods != nil && (metric.PerPod == nil || !s.Pods.isValid()) {
 		return Invalid
 	}
-	if !isLoad(s.Value) || of == Backlog && !isLoad(s.ArrivalRate) || of == PerReplicaAverage && s.Replicas <= 0 || s.Validity > Valid {
+	if !isLoad(s.Value) || of == Backlog && !isLoad(s.ArrivalRate) || s.Validity > Valid {
+		return Invalid
+	}
+	if of == PerReplicaAverage && s.Replicas <= 0 && metric.Activation == nil {
 		return Invalid
 	}
 	return s.Validity
@@ -66,7 +70,8 @@ func isLoad(f float64) bool { return f >= 0 && !math.IsInf(f, 1) }
 //
 // An average without pods is max(replicas, ratio * min(ready, replicas)) above the target, and
 // ratio * replicas below it. Pods that are not ready have not lowered it yet, so multiplying it
-// by them would compound every scale-up.
+// by them would compound every scale-up. One that was measured at 0 replicas is the load of a single
+// replica, as in an HPA.
 //
 // For a sample of pods it is only what they prove; podNeed has the whole rule.
 //
@@ -80,6 +85,9 @@ func (m *Metric) needed(s *Sample) float64 {
 	switch m.Semantics {
 	case Total, NoLoad:
 	case PerReplicaAverage:
+		if s.Replicas <= 0 && m.Activation != nil {
+			return load / m.TargetPerReplica
+		}
 		if s.WithoutPods && load > m.TargetPerReplica {
 			return max(float64(s.Replicas), load*float64(min(s.Ready, s.Replicas))/m.TargetPerReplica)
 		}
@@ -129,7 +137,7 @@ func rawDemand(needed float64) int32 {
 	return int32(n)
 }
 
-func (p *Policy) clamp(n int32) int32 { return max(p.MinReplicas, min(n, p.MaxReplicas)) }
+func (p *Policy) clamp(n int32) int32 { return max(p.minAwake(), min(n, p.MaxReplicas)) }
 
 // boundMet says which bound made a count the bounded one.
 func boundMet(bounded, n int32) string {

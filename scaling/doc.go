@@ -49,7 +49,20 @@
 //	replicas   = at least max(forecast_i over 5 minutes), within
 //	             the maximum, the steps and the freeze
 //
-// The bounds apply to the demand, before the steps. The result therefore lies
+// With a minimum of 0, the stages above use minActive (at least 1) as their minimum, and a last
+// stage moves the count to and from 0:
+//
+//	active_i     = value > threshold, for a metric from       activate.go
+//	               outside the pods; or its forecast is
+//	replicas     = 0, within the steps, once every such metric has been
+//	               valid and inactive for the cooldown, unless the
+//	               pods need more than minActive
+//	replicas     = at least minActive from an idle 0, if a metric is active
+//	               or has been invalid for its MaxAge, or a minimum applies
+//
+// A count of 0 that is not [Observation.Idle] is a person's, and is never changed.
+//
+// The bounds apply to the demand, before the steps. Apart from 0, the result therefore lies
 // between current and the bounded demand, and is outside the bounds only where
 // current already was: a lowered maximum is approached by the same steps, but
 // without waiting for the window. The base of every step is the replica count
@@ -62,7 +75,7 @@
 // # Memory
 //
 // [Memory] is all that one decision leaves for the next. Losing it is safe: a scale-down
-// then waits for a whole window. Three times are worth keeping: LastDown and PendingSince, with
-// which a workload loses one replica per window even if the memory is lost all the time, and
-// InvalidSince for the fallback.
+// then waits for a whole window, and an idle workload stays idle. Four times are worth keeping:
+// LastDown and PendingSince, with which a workload loses one replica per window even if the memory
+// is lost all the time, InvalidSince for the fallback, and ActivityKnown for the wake in an outage.
 package scaling

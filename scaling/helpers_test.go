@@ -46,6 +46,8 @@ type loop struct {
 	current   int32
 	writes    int
 	forecasts []scaling.Forecast
+	// idles makes a count of 0 the policy's own.
+	idles bool
 }
 
 func newLoop(p *scaling.Policy, current int32) *loop {
@@ -56,7 +58,7 @@ func newLoop(p *scaling.Policy, current int32) *loop {
 func (l *loop) at(since time.Duration, samples ...scaling.Sample) scaling.Decision {
 	l.now = start.Add(since)
 	o := observe(l.now, l.current, samples...)
-	o.Forecasts = l.forecasts
+	o.Forecasts, o.Idle = l.forecasts, l.idles
 	d, m := scaling.Decide(l.policy, o, l.memory)
 	l.memory = m
 	if d.Replicas != l.current {

@@ -8,7 +8,7 @@ func (p *Policy) limit(b *Behavior, stabilized, current int32, now time.Time, m 
 	allowed, rule := stabilized, ""
 	switch {
 	case stabilized > current && b.SelectUp == SelectDisabled:
-		allowed, rule = min(stabilized, max(current, p.MinReplicas)), RuleScaleUpDisabled
+		allowed, rule = min(stabilized, max(current, p.minAwake())), RuleScaleUpDisabled
 	case stabilized < current && b.SelectDown == SelectDisabled:
 		allowed, rule = max(stabilized, min(current, p.MaxReplicas)), RuleScaleDownDisabled
 	}

@@ -19,6 +19,12 @@ type Memory struct {
 	PendingSince time.Time
 	// InvalidSince is the time since which no metric has been usable. Zero: one is.
 	InvalidSince time.Time
+	// InactiveSince is the time since which every metric from outside the pods has been valid and
+	// inactive, with no minimum in force. Zero: one is not, or the policy cannot reach 0.
+	InactiveSince time.Time
+	// ActivityKnown is the time of the oldest sample at the last evaluation in which all of those
+	// metrics were valid. Zero counts as now.
+	ActivityKnown time.Time
 	// Scales are the writes that a Step may still count, oldest first.
 	Scales []Scale
 	// Windows[i] belongs to Policy.Metrics[i].
@@ -73,6 +79,8 @@ func (m Memory) prepare(now time.Time, target string, p *Policy) Memory {
 		windows[i] = Window{Key: key, Down: History{Since: now}, Up: History{Since: now}}
 		if known := slices.IndexFunc(m.Windows, func(w Window) bool { return w.Key == key }); known >= 0 {
 			windows[i] = m.Windows[known]
+		} else {
+			m.InactiveSince = time.Time{}
 		}
 	}
 	m.Windows, m.Observed = windows, now

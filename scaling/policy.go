@@ -90,8 +90,11 @@ type Metric struct {
 	// uses it, and needs it.
 	Clearance time.Duration
 	// PerPod is set for a Total whose samples may have a value for each pod.
-	PerPod   *PodMetric
-	Behavior Behavior
+	PerPod *PodMetric
+	// Activation is set for a metric that can wake an idle workload. Any other is taken to be
+	// measured in the pods.
+	Activation *Activation
+	Behavior   Behavior
 }
 
 // Freeze forbids moves for a time, such as during maintenance.
@@ -117,9 +120,10 @@ type Fallback struct {
 
 // Policy is the rule by which replicas follow load.
 type Policy struct {
-	// MinReplicas and MaxReplicas bound the demand: 1 <= min <= max. The schedules
-	// that are active have moved them already.
+	// MinReplicas and MaxReplicas bound the demand: 0 <= min <= max, and max >= 1. The
+	// schedules that are active have moved them already. A minimum of 0 lets the workload become idle.
 	MinReplicas, MaxReplicas int32
+	ScaleToZero              ScaleToZero
 	Freeze                   Freeze
 	Fallback                 Fallback
 	// PollInterval is the intended time between two evaluations, above 0.
@@ -199,6 +203,9 @@ type Observation struct {
 	Target string
 	// Current is the number of replicas asked for, never the number that runs.
 	Current int32
+	// Idle says that a Current of 0 is the policy's own, so that the workload may be woken. Without it,
+	// a person has stopped the workload. It means nothing with another count.
+	Idle bool
 	// Samples[i] answers Policy.Metrics[i]; a missing one is Invalid.
 	Samples []Sample
 	// Forecasts[i] belongs to Policy.Metrics[i]; a missing one is none.
@@ -207,7 +214,7 @@ type Observation struct {
 
 // IsValid reports whether every field is within its range.
 func (p *Policy) IsValid() bool {
-	if p == nil || p.MinReplicas < 1 || p.MaxReplicas < p.MinReplicas || p.PollInterval <= 0 ||
+	if p == nil || !p.validBounds() || p.PollInterval <= 0 ||
 		p.Freeze > FreezeAll || p.Fallback.FloorReplicas < 0 || p.Fallback.After < 0 ||
 		len(p.Metrics) == 0 || len(p.Metrics) > MaxMetrics {
 		return false
@@ -220,7 +227,15 @@ func (p *Policy) IsValid() bool {
 	return true
 }
 
+func (p *Policy) validBounds() bool {
+	return p.MinReplicas >= 0 && p.MaxReplicas >= max(1, p.MinReplicas) &&
+		p.ScaleToZero.Cooldown >= 0 && p.ScaleToZero.MinActiveReplicas >= 0
+}
+
 func (m *Metric) valid() bool {
+	if a := m.Activation; a != nil && (!isLoad(a.Threshold) || a.MaxAge < 0 || m.PerPod != nil || m.Semantics == NoLoad) {
+		return false
+	}
 	return m.TargetPerReplica > 0 && !math.IsInf(m.TargetPerReplica, 0) &&
 		m.Semantics <= NoLoad && (m.Semantics != Backlog || m.Clearance > 0) && m.Behavior.valid()
 }

@@ -19,9 +19,7 @@ var update = flag.Bool("update", false, "write the tables of docs/policy.md")
 
 const policyDoc = "../docs/policy.md"
 
-// The tables of docs/policy.md are what Decide gives. After a change:
-//
-//	go test ./scaling -run TestPolicyDoc -update
+// The tables of docs/policy.md are what Decide gives. After a change, run make generate.
 func TestPolicyDocShowsWhatDecideGives(t *testing.T) {
 	page, err := os.ReadFile(policyDoc)
 	require.NoError(t, err)

@@ -1,0 +1,260 @@
+package scaling
+
+import (
+	"slices"
+	"time"
+)
+
+// Rules of a policy that scales to zero.
+const (
+	// RuleIdle means: no metric is active and no schedule sets a minimum, so the count is 0.
+	RuleIdle = "Idle"
+	// RuleCoolingDown means: no metric is active, but not yet for the whole cooldown.
+	RuleCoolingDown = "CoolingDown"
+	// RuleAtMinActiveReplicas means: the workload is awake, and the demand is below its minimum
+	// for that state.
+	RuleAtMinActiveReplicas = "AtMinActiveReplicas"
+	// RuleActivityUnknown means: a metric that can wake the workload is not valid, so the workload
+	// is woken or kept awake.
+	RuleActivityUnknown = "ActivityUnknown"
+)
+
+// ScaleToZero controls the moves to and from 0 replicas.
+type ScaleToZero struct {
+	// Cooldown is how long every metric must have been inactive before the count goes to 0.
+	Cooldown time.Duration
+	// MinActiveReplicas is the count that a wake reaches regardless of the steps, and the minimum
+	// of an awake workload while Policy.MinReplicas is 0. A value of 0 means 1.
+	MinActiveReplicas int32
+}
+
+// Activation marks a metric that is measured outside the pods, so that it has a value at 0 replicas.
+type Activation struct {
+	// Threshold is the value above which the metric is active. For a Backlog, the value is the number
+	// of items that are waiting or will arrive within the clearance time.
+	Threshold float64
+	// MaxAge is how long the metric may go without a valid sample before an idle workload wakes.
+	MaxAge time.Duration
+}
+
+// activity is whether there is work for a workload. Of several metrics, the highest counts.
+type activity uint8
+
+const (
+	// inactive: every metric from outside the pods is valid and at or below its threshold.
+	inactive activity = iota
+	// unknown: a metric is not valid, but has not been so for long.
+	unknown
+	// lost: a metric has had no valid sample for longer than its MaxAge.
+	lost
+	// expected: a forecast exceeds a threshold.
+	expected
+	// active: a metric is above its threshold, or a minimum applies.
+	active
+)
+
+// minActive is the lowest count of an awake workload that the steps cannot hold back.
+func (p *Policy) minActive() int32 {
+	return min(max(1, p.ScaleToZero.MinActiveReplicas), p.MaxReplicas)
+}
+
+// minAwake is the lower bound in all other stages, which therefore never reach 0.
+func (p *Policy) minAwake() int32 {
+	if p.MinReplicas > 0 {
+		return p.MinReplicas
+	}
+	return p.minActive()
+}
+
+// activate moves the count to and from 0. The other stages have decided as for an awake workload:
+//
+//	replicas = max(replicas, minActive)   idle, and a metric is active or has been invalid for its
+//	                                      MaxAge, or a minimum applies
+//	         = 0                          idle otherwise
+//	         = 0, within the steps        awake, every metric has been inactive for the cooldown, and
+//	                                      the pods need no more than minActive
+//	         = replicas                   awake otherwise
+//
+// A freeze holds against these moves as against any other.
+func (d *Decision) activate(p *Policy, o *Observation, m *Memory) {
+	state := d.activity(p, o, m)
+	m.noteActivity(state, p, o)
+	switch {
+	case o.Current == 0 && state <= unknown:
+		d.Desired, d.Replicas, d.Rule = 0, 0, RuleIdle
+	case o.Current == 0:
+		d.wake(p, state)
+	case state == inactive && d.cooledDown(p, o, m) && !d.podsAreBusy(p, o.Current):
+		d.sleep(p, o, m)
+	default:
+		d.explainAwake(p, state)
+	}
+	d.freeze(p, o.Current)
+}
+
+// activity returns the highest activity of the metrics, and records until when all of them are known.
+func (d *Decision) activity(p *Policy, o *Observation, m *Memory) activity {
+	if m.ActivityKnown.IsZero() {
+		m.ActivityKnown = o.Now // a restart is not an outage
+	}
+	state, known, allValid := inactive, o.Now, true
+	for i := range p.Metrics {
+		metric, validity := &p.Metrics[i], d.Metrics[i].Validity
+		if metric.Activation == nil {
+			continue
+		}
+		if validity != Invalid {
+			state = max(state, metric.activity(i, o))
+			known = earliest(known, o.Samples[i].At)
+		}
+		if validity != Valid {
+			state, allValid = max(state, d.doubt(m.ActivityKnown.Add(metric.Activation.MaxAge), o)), false
+		}
+	}
+	if allValid {
+		m.ActivityKnown = known
+	}
+	if p.MinReplicas > 0 {
+		return active
+	}
+	return state
+}
+
+// doubt returns the activity of a metric that is not valid, and is considered lost at the deadline.
+func (d *Decision) doubt(deadline time.Time, o *Observation) activity {
+	if !o.Now.Before(deadline) {
+		return lost
+	}
+	if o.Current == 0 {
+		d.Recheck = earliest(d.Recheck, deadline)
+	}
+	return unknown
+}
+
+// activity compares usable sample i, and then the load that is forecast, with the threshold.
+func (m *Metric) activity(i int, o *Observation) activity {
+	s := o.Samples[i]
+	if m.isActive(&s) {
+		return active
+	}
+	if i >= len(o.Forecasts) || !isLoad(o.Forecasts[i].Growth) || !isLoad(o.Forecasts[i].Highest) {
+		return inactive
+	}
+	load := &s.Value
+	if m.Semantics == Backlog {
+		load = &s.ArrivalRate // the length of a backlog is not forecast
+	}
+	*load = min(*load+o.Forecasts[i].Growth, o.Forecasts[i].Highest)
+	if m.isActive(&s) {
+		return expected
+	}
+	return inactive
+}
+
+// isActive counts the arrivals of a Backlog, because workers that keep up leave the queue empty.
+func (m *Metric) isActive(s *Sample) bool {
+	value := s.Value
+	if m.Semantics == Backlog {
+		value += s.ArrivalRate * m.Clearance.Seconds()
+	}
+	return value > m.Activation.Threshold
+}
+
+// noteActivity starts or ends the cooldown. An idle workload has been through it, so replicas that
+// another writer adds are removed without a new one, even after a restart.
+func (m *Memory) noteActivity(state activity, p *Policy, o *Observation) {
+	switch {
+	case state != inactive:
+		m.InactiveSince = time.Time{}
+	case o.Current == 0:
+		m.InactiveSince = m.ActivityKnown.Add(-p.ScaleToZero.Cooldown)
+	case m.InactiveSince.IsZero():
+		m.InactiveSince = o.Now
+	}
+}
+
+// cooledDown reports whether the samples cover the whole cooldown. It goes by their times and not by the
+// clock, because the last valid sample is still passed in at the beginning of an outage.
+func (d *Decision) cooledDown(p *Policy, o *Observation, m *Memory) bool {
+	end := m.InactiveSince.Add(p.ScaleToZero.Cooldown)
+	if end.After(o.Now) {
+		d.Recheck = earliest(d.Recheck, end)
+	}
+	return !m.ActivityKnown.Before(end)
+}
+
+// podsAreBusy reports whether a metric of the pods needs more than the last replicas, or may need them.
+// Workers can be busy long after they have emptied their queue.
+func (d *Decision) podsAreBusy(p *Policy, current int32) bool {
+	for i := range p.Metrics {
+		metric, t := &p.Metrics[i], &d.Metrics[i]
+		if metric.Activation != nil || metric.Semantics == NoLoad {
+			continue
+		}
+		needed := max(t.Stabilized, t.Forecast)
+		if t.Validity != Valid {
+			needed = max(needed, current)
+		}
+		if needed > p.minActive() {
+			return true
+		}
+	}
+	return false
+}
+
+// sleep heads for 0 as fast as the steps of every metric allow. The cooldown has taken the place of the
+// scale-down windows, and the last minActive replicas go in one step.
+func (d *Decision) sleep(p *Policy, o *Observation, m *Memory) {
+	last := p.minActive()
+	if slices.ContainsFunc(p.Metrics, func(metric Metric) bool { return metric.Behavior.SelectDown == SelectDisabled }) {
+		if d.Replicas == last {
+			d.Rule = RuleScaleDownDisabled
+		}
+		return
+	}
+	d.Desired, d.Replicas, d.Rule = 0, 0, RuleIdle
+	for i := range p.Metrics {
+		b := &p.Metrics[i].Behavior
+		limited, rule := b.step(0, o.Current, o.Now, m)
+		if limited == 0 || limited < o.Current && o.Current <= last {
+			continue
+		}
+		d.Recheck = earliest(d.Recheck, b.nextStep(rule, o.Now, m))
+		if limited = max(limited, min(last, o.Current)); limited > d.Replicas {
+			d.Replicas, d.Rule = limited, rule
+		}
+	}
+	m.Reactive = nil
+}
+
+// wake goes as far toward the demand as the steps allow, and at least to minActive: a percentage of
+// 0 replicas is none.
+func (d *Decision) wake(p *Policy, state activity) {
+	d.Replicas = max(d.Replicas, p.minActive())
+	d.Desired = max(d.Desired, d.Replicas)
+	switch {
+	case d.Replicas == d.Recommended:
+		d.Rule = ""
+	case d.Replicas > d.Recommended && d.Replicas == p.minAwake() && d.Usable():
+		d.Rule = RuleAtMinReplicas
+	}
+	d.explainAwake(p, state)
+}
+
+// explainAwake names the rule that keeps the last replicas while the minimum is 0.
+func (d *Decision) explainAwake(p *Policy, state activity) {
+	atMinimum := d.Rule == "" || d.Rule == RuleAtMinReplicas || d.Rule == RuleBelowMinReplicas
+	if p.MinReplicas > 0 || d.Replicas != p.minActive() || !atMinimum {
+		return
+	}
+	switch {
+	case state == inactive:
+		d.Rule = RuleCoolingDown
+	case state == expected:
+		d.Rule = RuleForecastFloor
+	case state != active:
+		d.Rule = RuleActivityUnknown
+	case d.Recommended < d.Replicas:
+		d.Rule = RuleAtMinActiveReplicas
+	}
+}
