@@ -45,20 +45,9 @@ func (a *Autoscaler) behave(now time.Time, current int32, d *Decision) {
 
 func (a *Autoscaler) stabilize(now time.Time, current, proposed int32) int32 {
 	m := &a.memory
-	lowest, highest, old := proposed, proposed, -1
-	upCutoff, downCutoff := now.Add(-a.rules.upWindow), now.Add(-a.rules.downWindow)
-	for i, r := range m.recommendations {
-		if r.at.After(upCutoff) {
-			lowest = min(lowest, r.replicas)
-		}
-		if r.at.After(downCutoff) {
-			highest = max(highest, r.replicas)
-		}
-		if r.at.Before(upCutoff) && r.at.Before(downCutoff) {
-			old = i
-		}
-	}
-	m.record(old, recommendation{proposed, now})
+	m.lowest.expire(now.Add(-a.rules.upWindow))
+	m.highest.expire(now.Add(-a.rules.downWindow))
+	lowest, highest := m.lowest.add(now, proposed, lower), m.highest.add(now, proposed, higher)
 	return min(max(current, lowest), highest)
 }
 

@@ -74,17 +74,13 @@ type Autoscaler struct {
 	memory   memory
 }
 
-// memory is kept as the controller keeps it: entries that are too old are written over,
-// one at a time, and not dropped, which is seen in what a window remembers.
+// memory is what the controller remembers. Changes of the count are kept as it keeps them: entries that
+// are too old are written over, one at a time, and not dropped, which a policy of the other direction sees.
 type memory struct {
-	begun           bool
-	recommendations []recommendation
+	begun bool
+	// highest serves the window of the way down, and lowest that of the way up.
+	highest, lowest extremes
 	ups, downs      []event
-}
-
-type recommendation struct {
-	replicas int32
-	at       time.Time
 }
 
 // event is a change of the count by so many replicas.
@@ -107,7 +103,8 @@ type rules struct {
 func (a *Autoscaler) Decide(now time.Time, current int32, usages []Usage) Decision {
 	if !a.memory.begun {
 		a.memory.begun = true
-		a.memory.recommendations = append(a.memory.recommendations, recommendation{current, now})
+		a.memory.highest.add(now, current, higher)
+		a.memory.lowest.add(now, current, lower)
 	}
 	proposed, ok := a.propose(current, usages)
 	d := Decision{Recommended: proposed}

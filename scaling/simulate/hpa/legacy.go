@@ -17,7 +17,9 @@ const (
 //	desired  = max(proposed, the proposals of the last 5 minutes)
 //	replicas = clamp(desired, min, min(max, max(2*current, 4)))
 func (a *Autoscaler) legacy(now time.Time, current int32, d *Decision) {
-	d.Desired = a.memory.highest(now, d.Recommended)
+	// Unlike the windows of a behavior, this one includes a proposal of exactly its age.
+	a.memory.highest.expire(now.Add(-downWindow - time.Nanosecond))
+	d.Desired = a.memory.highest.add(now, d.Recommended, higher)
 	if d.Desired != d.Recommended {
 		d.Reason = ReasonDown
 	}
@@ -33,28 +35,4 @@ func (a *Autoscaler) legacy(now time.Time, current int32, d *Decision) {
 	default:
 		d.Replicas = d.Desired
 	}
-}
-
-// highest is the highest of a proposal and those of the window, and records it.
-func (m *memory) highest(now time.Time, proposed int32) int32 {
-	cutoff, old := now.Add(-downWindow), -1
-	most := proposed
-	for i, r := range m.recommendations {
-		if r.at.Before(cutoff) {
-			old = i
-		} else {
-			most = max(most, r.replicas)
-		}
-	}
-	m.record(old, recommendation{proposed, now})
-	return most
-}
-
-// record keeps a proposal, in the place of an old one if there is any.
-func (m *memory) record(old int, r recommendation) {
-	if old >= 0 {
-		m.recommendations[old] = r
-		return
-	}
-	m.recommendations = append(m.recommendations, r)
 }
