@@ -76,6 +76,8 @@ type Moment struct {
 	// moment overwrites them.
 	Load  []Load
 	Ready []int32
+	// Replicas is the count that each autoscaler has asked for. The next moment overwrites it too.
+	Replicas []int32
 	// Needed is the fractional count that the load requires. Known is false if the load is unknown.
 	Needed float64
 	Known  bool
@@ -138,7 +140,7 @@ func Run(ctx context.Context, o Options, source Source, autoscalers []Autoscaler
 	for _, a := range autoscalers {
 		s.workloads = append(s.workloads, &workload{Autoscaler: a, pods: newPods(o.Replicas, o.ReadyAfter), next: o.Start})
 	}
-	s.moment.Ready = make([]int32, len(autoscalers))
+	s.moment.Ready, s.moment.Replicas = make([]int32, len(autoscalers)), make([]int32, len(autoscalers))
 	for n := 0; ; n++ {
 		if n%1024 == 0 && ctx.Err() != nil {
 			return ctx.Err()
@@ -226,7 +228,7 @@ func (s *simulation) startMoment(now time.Time) error {
 				return err
 			}
 		}
-		m.Ready[i] = w.pods.ready(now)
+		m.Ready[i], m.Replicas[i] = w.pods.ready(now), w.pods.replicas
 	}
 	return nil
 }
