@@ -155,6 +155,7 @@ linters:
           files: ["${config-path}/binding/**", "!$test"]
           allow:
             - example.com/platform/autoscale-operator/api/
+            - example.com/platform/autoscale-operator/binding/workload$
             - example.com/platform/autoscale-operator/expr$
           deny:
             - {pkg: example.com/platform/autoscale-operator/, desc: "binding knows the api and expr, nothing else of ours"}
@@ -341,7 +342,7 @@ linters:
         text: "is injected|take the caller's context"
       # Programs print, and begin contexts.
       - linters: [forbidigo]
-        path: ^(cmd|test)/
+        path: ^(cmd|hack|test)/
         text: "log, or write|take the caller's context"
       # A table, a scenario or a narration is long and plain.
       - linters: [funlen, gocyclo]
@@ -355,9 +356,9 @@ linters:
       # when they are set.
       - linters: [revive]
         text: "comment on exported const"
-      # Tests and their tools read and run what the checkout holds.
+      # Tests and tools read and run what the checkout holds.
       - linters: [gosec]
-        path: ^test/|_test\.go$
+        path: ^(hack|test)/|_test\.go$
         text: "G(204|301|302|304|306|404|702|703|704|710):"
 issues:
   max-issues-per-linter: 0

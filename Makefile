@@ -1,4 +1,4 @@
-# Every target is listed, with one line each, by `make help`.
+# `make help` lists the targets.
 
 SHELL := /usr/bin/env bash
 .SHELLFLAGS := -o errexit -o nounset -o pipefail -c
@@ -11,10 +11,13 @@ GO ?= go
 export GOFLAGS := -gcflags=all=-dwarf=false $(shell $(GO) env GOFLAGS)
 
 # Tools live in modules of their own, so that their dependencies stay out of the product's go.mod.
-CONTROLLER_GEN := $(GO) tool -modfile=test/tools/generate/go.mod controller-gen
-CRD_REF_DOCS := $(GO) tool -modfile=test/tools/generate/go.mod crd-ref-docs
-GOLANGCI_LINT := $(GO) tool -modfile=test/tools/lint/go.mod golangci-lint
+CONTROLLER_GEN := $(GO) tool -modfile=hack/generate/go.mod controller-gen
+CRD_REF_DOCS := $(GO) tool -modfile=hack/generate/go.mod crd-ref-docs
+GOLANGCI_LINT := $(GO) tool -modfile=hack/lint/go.mod golangci-lint
 CLUSTER := $(GO) run ./test/env/cmd
+
+# With cgo, Kustomize's support for Go plugins keeps the linker from dropping unused code.
+BUILD_TAGS := kustomize_disable_go_plugin_support
 
 # Rounds of each kind, and the seed, of test-race.
 ROUNDS ?= 1000
@@ -30,7 +33,7 @@ WORKLOADS ?= 2000
 TRACES ?=
 # The chart's values, as a file. By default `make run` expects Prometheus at 127.0.0.1:9090.
 VALUES ?=
-# Name, version and platforms of the image, as linux/amd64,linux/arm64.
+# The name, version and platforms of the image. Separate platforms with commas: linux/amd64,linux/arm64.
 IMAGE ?= registry.example.com/platform/autoscale-operator
 VERSION ?= v$(shell sed -n 's/^appVersion: *"\{0,1\}v\{0,1\}\([^"]*\)"\{0,1\}$$/\1/p' charts/autoscale-operator/Chart.yaml)
 PLATFORMS ?= linux/$(shell $(GO) env GOARCH)
@@ -58,68 +61,82 @@ CORE_TESTS := TestAcceptance \
 	TestTheGuardIsOpenWhenTheOperatorWouldNotWrite
 # The test files that need an API server or a Prometheus, and the tests in them.
 INTEGRATION_FILES = $(shell grep -rlE --include='*_test.go' --exclude-dir=bin '^//go:build integration' .)
-INTEGRATION_TESTS = $(shell grep -ohE '^func (Test|Fuzz|Example)[A-Za-z0-9_]*' $(INTEGRATION_FILES) | cut -d ' ' -f 2)
+INTEGRATION_TESTS = $(call tests-in,$(INTEGRATION_FILES))
+# The test files that compare a table or snapshot with the code, and rewrite it if they are given -update.
+UPDATE_FILES = $(shell grep -rlE --include='*_test.go' --exclude-dir=bin 'if !?\*update ' .)
 
+tests-in = $(shell grep -ohE '^func (Test|Fuzz|Example)[A-Za-z0-9_]*' $(1) | cut -d ' ' -f 2)
 space := $() $()
 any-of = ($(subst $(space),|,$(strip $(1))))
 
-##@ See it
+##@ Try
 
 .PHONY: help
-help: ## List every target.
+help: ## List the targets.
 	@awk 'BEGIN { FS = ":.*## " } \
 		/^##@ / { printf "\n%s\n", substr($$0, 5) } \
 		/^[a-z0-9-]+:.*## / { printf "  %-18s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 	@echo
 
 .PHONY: demo
-demo: ## Watch a recorded day, and then the operator on a real control plane. DEMO_KEEP=1 leaves it up.
-	@echo "The demo takes about a minute and a half. On a new machine its programs are downloaded or compiled first, once."
-	@echo "Compiling takes 12 minutes on 2 cores; the first result comes within 2."
+demo: ## Replay a simulated day, then run the operator on a real control plane. DEMO_KEEP=1 leaves it running.
+	@echo "The first run downloads or compiles etcd, Kubernetes and Prometheus. docs/performance.md lists how long that takes."
 	@$(GO) build -o bin/demo ./test/demo && exec bin/demo
 
-##@ Run it
+##@ Build and run
 
 .PHONY: build
-build: ## Build the programs into bin/.
-	@# Kustomize's support for Go plugins would keep the linker from dropping unused code.
-	@$(GO) build -tags=kustomize_disable_go_plugin_support -o bin/ ./cmd/manager ./cmd/kubectl-autoscaler
+build: ## Build the operator and the kubectl plugin into bin/.
+	@$(GO) build -tags=$(BUILD_TAGS) -o bin/ ./cmd/manager ./cmd/kubectl-autoscaler
+
+.PHONY: install-plugin
+install-plugin: ## Install the kubectl plugin with go install. GOBIN=folder chooses where.
+	@$(GO) install -tags=$(BUILD_TAGS) ./cmd/kubectl-autoscaler
+	@echo "install-plugin: installed $$($(GO) list -f '{{.Target}}' ./cmd/kubectl-autoscaler); kubectl finds it if that folder is in your PATH"
+
+.PHONY: plugin-archive
+plugin-archive: ## Build an archive of the kubectl plugin in bin/, for people without Go. PLATFORMS=darwin/arm64,windows/amd64.
+	@MAKE='$(MAKE)' hack/plugin-archive.sh bin $(VERSION) $(if $(filter file,$(origin PLATFORMS)),$(HOST_PLATFORM),$(PLATFORM_LIST))
 
 .PHONY: run
-run: ## Run the operator from source against the cluster, as the chart installs it. VALUES=file is as for helm install.
+run: ## Run the operator from source on the local control plane. VALUES=file sets chart values.
 	@$(CLUSTER) run --values='$(VALUES)' --nodes=$(NODES) --ready-delay=$(READY_DELAY)
 
 .PHONY: cluster-up
-cluster-up: ## Start a control plane in the background and print its kubeconfig's path. NODES=0 leaves pods Pending.
+cluster-up: ## Start a local control plane in the background and print the path of its kubeconfig. NODES=0 leaves pods Pending.
 	@$(CLUSTER) up --nodes=$(NODES) --ready-delay=$(READY_DELAY)
 
 .PHONY: cluster-down
-cluster-down: ## Stop that control plane and remove everything of it.
+cluster-down: ## Stop the local control plane and delete its data.
 	@$(CLUSTER) down
 
 .PHONY: node-up
-node-up: ## Keep a real node with cert-manager and the operator's image up, until Ctrl-C. NODE_UP=--cert-manager=false leaves that out.
+node-up: ## Run a real node with cert-manager and the operator's image until Ctrl-C. NODE_UP=--cert-manager=false omits cert-manager.
 	@$(GO) build -o bin/node-up ./test/node/cmd && exec bin/node-up --tag=$(VERSION) $(NODE_UP)
 
-# A static program whose bytes depend on the sources, the Go version and VERSION alone.
+# These settings give a static binary whose bytes depend only on the sources, the Go version and VERSION.
+# They recompile every dependency, so tests override them to reuse the build cache.
+PROGRAM_BUILD ?= CGO_ENABLED=0 GOAMD64=v1 GOARM64=v8.0 GOEXPERIMENT= GOFLAGS=-mod=readonly GOWORK=off $(GO) build -trimpath -buildvcs=false
+PROGRAM_LDFLAGS ?= -s -w
+
 .PHONY: program
 program:
-	@CGO_ENABLED=0 GOAMD64=v1 GOARM64=v8.0 GOEXPERIMENT= GOFLAGS=-mod=readonly GOWORK=off \
-		$(GO) build -trimpath -buildvcs=false -ldflags='-s -w -X main.version=$(VERSION)' -o $(OUTPUT) ./cmd/$(PROGRAM)
+	@$(PROGRAM_BUILD) -ldflags='$(PROGRAM_LDFLAGS) -X main.version=$(VERSION)' -o '$(OUTPUT)' ./cmd/$(PROGRAM)
 
 comma := ,
-IMAGE_PLATFORMS = $(subst $(comma), ,$(PLATFORMS))
-IMAGE_PROGRAMS = $(IMAGE_PLATFORMS:%=$(CURDIR)/bin/image/%/manager)
+PLATFORM_LIST = $(subst $(comma), ,$(PLATFORMS))
+HOST_PLATFORM = $(shell $(GO) env GOOS)/$(shell $(GO) env GOARCH)
+IMAGE_PROGRAMS = $(PLATFORM_LIST:%=$(CURDIR)/bin/image/%/manager)
 
 .PHONY: image-programs
 image-programs:
-	@for platform in $(IMAGE_PLATFORMS); do \
+	@for platform in $(PLATFORM_LIST); do \
 		echo "image: building the operator for $$platform (the first time takes minutes)"; \
 		$(MAKE) program PROGRAM=manager GOOS=$${platform%/*} GOARCH=$${platform#*/} OUTPUT=bin/image/$$platform/manager; done
 
 .PHONY: image
-image: image-programs ## Make the operator's image, bin/image.tar, without Docker. PLATFORMS=linux/amd64,linux/arm64, VERSION=v0.1.0.
-	@$(GO) run -C test/tools/image . --name=$(IMAGE):$(VERSION) --output=$(CURDIR)/bin/image.tar $(IMAGE_PROGRAMS)
+image: image-programs ## Build the operator's image as bin/image.tar, without Docker. PLATFORMS=linux/amd64,linux/arm64, VERSION=v0.1.0.
+	@$(GO) run -C hack/image . --name=$(IMAGE):$(VERSION) --output=$(CURDIR)/bin/image.tar $(IMAGE_PROGRAMS)
 
 .PHONY: deploy
 deploy: ## Build and push the image, and install the chart in the current cluster. IMAGE=registry/name, VALUES=file, PLATFORMS=.
@@ -127,7 +144,7 @@ deploy: ## Build and push the image, and install the chart in the current cluste
 	$(if $(findstring :,$(notdir $(IMAGE))),$(error IMAGE must have no tag or digest; set the tag with VERSION=))
 	@$(MAKE) image-programs
 	@echo "deploy: pushing $(IMAGE):$(VERSION)"
-	@digest=$$($(GO) run -C test/tools/image . --push --name='$(IMAGE):$(VERSION)' $(IMAGE_PROGRAMS)); \
+	@digest=$$($(GO) run -C hack/image . --push --name='$(IMAGE):$(VERSION)' $(IMAGE_PROGRAMS)); \
 		helm=$$(command -v helm || $(CLUSTER) build --tools=helm4); \
 		echo "deploy: installing the chart with $(IMAGE)@$$digest"; \
 		"$$helm" upgrade --install autoscale-operator charts/autoscale-operator \
@@ -135,32 +152,32 @@ deploy: ## Build and push the image, and install the chart in the current cluste
 			$(if $(VALUES),--values='$(VALUES)') --set-string='image.repository=$(IMAGE),image.tag=$(VERSION)' --set-string="image.digest=$$digest"
 
 .PHONY: install-manifest
-install-manifest: ## Write the chart as one manifest for kubectl, bin/install.yaml. VALUES=file is as for helm install.
+install-manifest: ## Render the chart into one manifest for kubectl, bin/install.yaml. VALUES=file sets chart values.
 	@mkdir -p bin
 	@$(CLUSTER) manifest --values='$(VALUES)' >bin/install.yaml
 
 .PHONY: release-dry-run
-release-dry-run: ## Make all that a release consists of in dist/, test it, also with Helm 3, and publish nothing. VERSION=v0.1.0.
+release-dry-run: ## Build and test all release files in dist/, and publish nothing. VERSION=v0.1.0.
 	@$(CLUSTER) build --tools=etcd,kube-apiserver,kubectl,helm3,helm4 >/dev/null
-	@GO='$(GO)' MAKE='$(MAKE)' test/tools/release.sh $(VERSION)
+	@GO='$(GO)' MAKE='$(MAKE)' hack/release.sh $(VERSION)
 	@HELM=helm3 CHART='$(CURDIR)/dist/autoscale-operator-$(VERSION:v%=%).tgz' $(GO) test -tags=integration -count=1 ./test/releases
 
-##@ Test it
+##@ Test
 
 .PHONY: test
-test: ## What a contributor runs: all unit tests, and the acceptance rows and invariants on a real API server.
+test: ## Run all unit tests, and the acceptance and invariant tests on a real API server.
 	@for name in $(CORE_TESTS); do \
 		grep -qr "^func $$name" test/integration || { echo "test: CORE_TESTS lists $$name, but no test has that name" >&2; exit 1; }; done
 	@$(GO) test ./... | grep --line-buffered -v '\[no test files\]$$'
 	@$(GO) test -tags=integration -run='^$(call any-of,$(CORE_TESTS))' ./test/integration
 
 .PHONY: test-all
-test-all: ## All tests but those that need a real node: test, then test-rest.
+test-all: ## Run test and test-rest.
 	@$(MAKE) test
 	@$(MAKE) test-rest
 
 .PHONY: test-rest
-test-rest: ## What test leaves out: the race detector, the compatibility gate and all other tests on an API server.
+test-rest: ## Run the race detector, the compatibility gate and the remaining tests on an API server.
 	@echo "test-rest: unit tests of concurrent packages, with the race detector"
 	@$(GO) test -race $(CONCURRENT)
 	@echo "test-rest: the other tests that need an API server or a Prometheus"
@@ -173,7 +190,7 @@ test-rest: ## What test leaves out: the race detector, the compatibility gate an
 	@echo "test-rest: the simulated HPA against the controller of Kubernetes"
 	@cd test/tools/hpa && $(GO) test .
 	@echo "test-rest: the image's archive"
-	@cd test/tools/image && $(GO) test .
+	@cd hack/image && $(GO) test .
 
 .PHONY: test-compat
 test-compat: ## Run only the compatibility gate, which compares the checkout with the released commits.
@@ -195,7 +212,7 @@ test-twin: ## Run every case of pods under Kubernetes' HPA and under the operato
 	@TWIN=all $(GO) test -tags=integration -timeout=30m -count=1 -v ./test/twin
 
 .PHONY: test-race
-test-race: ## Play thousands of races between two operators, with kills and faults. ROUNDS=1000 of each kind, SEED=2026.
+test-race: ## Run thousands of races between two operators, with kills and faults. ROUNDS=1000 of each kind, SEED=2026.
 	@$(CLUSTER) build --tools=etcd,kube-apiserver >/dev/null
 	@RACE_ROUNDS=$(ROUNDS) RACE_SEED=$(SEED) $(GO) test -tags=integration -timeout=6h -count=1 -v -run TestFC30 ./test/race
 
@@ -205,7 +222,7 @@ test-node: ## Run the tests of a real node (root; containerd, runc, containernet
 	@$(GO) test -tags=e2e -timeout=30m -count=1 -v ./test/node
 
 .PHONY: e2e
-e2e: ## Accept it on a real node, as test-node needs it (30 minutes). KUBECONFIG=file LOAD='kind load image-archive': on another cluster.
+e2e: ## Run the acceptance tests on a real node (30 minutes; needs what test-node needs). KUBECONFIG=file LOAD='kind load image-archive' uses your cluster.
 	@$(CLUSTER) build --tools=etcd,kube-apiserver,kube-controller-manager,kube-scheduler,kubectl,kubelet,kube-proxy,coredns,certmanager,metrics-server,prometheus-static,helm4 >/dev/null
 	@E2E_KUBECONFIG='$(if $(filter command line,$(origin KUBECONFIG)),$(KUBECONFIG))' E2E_LOAD='$(LOAD)' \
 		$(GO) test -tags=e2e -timeout=50m -count=1 -parallel=8 -v ./test/e2e
@@ -219,7 +236,7 @@ bench-guard: ## Measure what the guard adds to writes, with up to 10,000 held De
 .PHONY: bench-attack bench-fleet
 bench-attack: ## Measure the decision lag of other namespaces while one floods the work queue.
 	@$(GO) test -tags=perf -timeout=30m -count=1 -v -run TestAnAttackByEventsDelaysNobodyElse ./test/perf
-bench-fleet: ## Measure what 10,000 AutoScalers cost, steady and with a tenth on an endpoint that hangs. FLEET=10000, FLEET_POLLS=12.
+bench-fleet: ## Measure the cost of 10,000 AutoScalers, also while a tenth use an endpoint that hangs. FLEET=10000, FLEET_POLLS=12.
 	@FLEET=$(FLEET) FLEET_POLLS=$(FLEET_POLLS) $(GO) test -tags=perf -timeout=90m -count=1 -v -run 'TestFleet|TestTheQuantile' ./test/perf
 
 .PHONY: bench-burst
@@ -231,34 +248,39 @@ bench-pods: ## Compare the operator with Kubernetes' HPA controller on 2,000 wor
 	@WORKLOADS=$(WORKLOADS) $(GO) test -tags=perf -timeout=30m -count=1 -v -run 'TestPods$$' ./test/perf
 
 .PHONY: scoreboard
-scoreboard: ## Compare the policy, with and without a forecast, with Kubernetes' HPA, and write docs/scoreboard.md. TRACES=folder plays recorded loads.
+scoreboard: ## Compare the policy with Kubernetes' HPA, and write docs/scoreboard.md. TRACES=folder replays recorded loads.
 	@$(GO) run ./test/scoreboard --traces='$(TRACES)'
 
 .PHONY: bench
-bench: ## Run the benchmarks.
+bench: ## Run the Go benchmarks.
 	@$(GO) test -run='^$$' -bench=. -benchmem \
 		$$(grep -rlE --include='*_test.go' --exclude-dir=bin '^func Benchmark' . | xargs dirname | sort -u)
 
-##@ Keep it in order
+##@ Generate and check
 
 .PHONY: generate
-generate: ## Write what is generated: deepcopy functions, CRDs, docs/api.md, the chart's schema and table of values.
+generate: generate-code ## Update all generated files: those of generate-code, the tables in docs/, and the tests' snapshots.
+	@echo "generate: tables and snapshots"
+	@$(GO) test -run='^$(call any-of,$(call tests-in,$(UPDATE_FILES)))$$' $(sort $(dir $(UPDATE_FILES))) -update
+
+.PHONY: generate-code
+generate-code: ## Update only the deepcopy functions, the CRDs, docs/api.md, and the chart's schema and table of values.
 	@echo "generate: deepcopy functions"
-	@$(CONTROLLER_GEN) object:headerFile=test/tools/generate/boilerplate.go.txt paths=./api/...
+	@$(CONTROLLER_GEN) object:headerFile=hack/generate/boilerplate.go.txt paths=./api/...
 	@echo "generate: CRDs, in config/crd and in the chart"
 	@$(CONTROLLER_GEN) crd paths=./api/... output:crd:dir=config/crd
 	@cp config/crd/*.yaml charts/autoscale-operator/files/crds/
 	@echo "generate: docs/api.md"
-	@$(CRD_REF_DOCS) --log-level=WARN --config=test/tools/generate/crd-ref-docs.yaml --renderer=markdown \
-		--templates-dir=test/tools/generate/templates --source-path=api --output-path=docs/api.md
+	@$(CRD_REF_DOCS) --log-level=WARN --config=hack/generate/crd-ref-docs.yaml --renderer=markdown \
+		--templates-dir=hack/generate/templates --source-path=api --output-path=docs/api.md
 	@echo "generate: the chart's schema and table of values"
-	@$(GO) run ./test/chart/generate
+	@$(GO) run ./hack/chartschema
 
 .PHONY: verify
-verify: ## Check that what is generated, go.mod files and formatting are up to date. Changes nothing.
-	@GO='$(GO)' MAKE='$(MAKE)' test/tools/verify.sh
+verify: ## Check that generated code, go.mod files and formatting are up to date. Changes nothing.
+	@GO='$(GO)' MAKE='$(MAKE)' hack/verify.sh
 
 .PHONY: lint
-lint: ## Run golangci-lint with the import fences of .golangci.yml.
+lint: ## Run golangci-lint, which also checks the import rules in .golangci.yml.
 	@echo "lint: golangci-lint (the first run compiles it, about 4 minutes on 2 cores)"
 	@$(GOLANGCI_LINT) run

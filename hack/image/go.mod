@@ -1,6 +1,6 @@
 // The program that wraps the operator in a container image without Docker, and the
 // one that lists what a program is made of.
-module example.com/platform/autoscale-operator/test/tools/image
+module example.com/platform/autoscale-operator/hack/image
 
 go 1.26.7
 

@@ -1,6 +1,6 @@
 // Command image wraps static programs in a container image, without Docker:
 //
-//	go run -C test/tools/image . --name=registry.example.com/shop:v1 --output=/tmp/shop.tar /tmp/amd64/shop /tmp/arm64/shop
+//	go run -C hack/image . --name=registry.example.com/shop:v1 --output=/tmp/shop.tar /tmp/amd64/shop /tmp/arm64/shop
 //
 // Each program is the image of its architecture. One is written as `docker save` does, several
 // as an OCI layout. The same programs give the same bytes. With --push the image goes to its registry.

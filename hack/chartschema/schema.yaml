@@ -1,4 +1,4 @@
-# The constraints of charts/autoscale-operator/values.schema.json, which test/chart/generate
+# The constraints of charts/autoscale-operator/values.schema.json, which hack/chartschema
 # writes: it adds the descriptions, from the comments in values.yaml, and
 # additionalProperties: false wherever properties are listed.
 $schema: http://json-schema.org/draft-07/schema#

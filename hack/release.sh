@@ -1,23 +1,25 @@
 #!/usr/bin/env bash
-# Makes all that a release consists of in dist/, checks it, and publishes nothing:
+# Builds all release files in dist/, checks them, and publishes nothing:
 #
-#	test/tools/release.sh v0.1.0
+#	hack/release.sh v0.1.0
 #
-# The files depend on the commit, the version and the Go version alone, which a second run proves.
+# The files depend only on the commit, the version and the Go version. A second run checks that.
+# REPOSITORY_URL is where the release will be published; the krew manifest points there.
 set -o errexit -o nounset -o pipefail
-cd "$(dirname "$0")/../.."
+cd "$(dirname "$0")/.."
 GO=${GO:-go}
 MAKE=${MAKE:-make}
 
 version=${1:-}
 if ! [[ $version =~ ^v[0-9]+\.[0-9]+\.[0-9]+(-[0-9A-Za-z.-]+)?$ ]]; then
-	echo "release: \"$version\" is no version such as v0.1.0 or v0.1.0-rc.1" >&2
+	echo "release: \"$version\" is not a version such as v0.1.0 or v0.1.0-rc.1" >&2
 	exit 1
 fi
 name=autoscale-operator
 plugin=kubectl-autoscaler
 repository=$(sed -n 's/^  repository: //p' charts/$name/values.yaml)
-downloads=https://git.example.com/platform/$name/releases/download/$version
+homepage=${REPOSITORY_URL:-https://git.example.com/platform/$name}
+downloads=$homepage/releases/download/$version
 revision=$(git rev-parse HEAD)
 if [[ -n $(git status --porcelain) ]]; then revision+=-dirty; fi
 export SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct)}
@@ -41,7 +43,7 @@ programs_and_image() {
 		"$scratch/cyclonedx-gomod" bin -json -std -licenses -noserial -notimestamp \
 			-version="$version" -output="$file.cdx.json" "$program" 2>>"$scratch/log"
 	done
-	"$GO" run -C test/tools/image . --name="$repository:$version" --output="$1/${name}_${version}_image.tar" \
+	"$GO" run -C hack/image . --name="$repository:$version" --output="$1/${name}_${version}_image.tar" \
 		--label=org.opencontainers.image.title=$name \
 		--label=org.opencontainers.image.version="$version" \
 		--label=org.opencontainers.image.revision="$revision" \
@@ -58,21 +60,18 @@ plugins() {
 		metadata: {name: autoscaler}
 		spec:
 		  version: $version
-		  homepage: https://git.example.com/platform/$name
-		  shortDescription: Validate, replay, explain and audit autoscaling
+		  homepage: $homepage
+		  shortDescription: Tune, validate, explain and audit autoscaling
 		  description: |
-		    What the autoscale-operator knows, on the command line: whether manifests would be
-		    admitted, what a policy would have done with recorded load, why an AutoScaler does
-		    what it does and what comes next, and who has the replica count of each Deployment.
+		    Recommends better settings for HPAs, ScaledObjects and AutoScalers by replaying their
+		    recorded load. For the autoscale-operator, it also validates manifests, drafts them from
+		    HPAs, explains scaling decisions, and shows who owns each workload's replica count.
 		  platforms:
 	MANIFEST
 	for platform in linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64; do
-		local program=$plugin archive=${plugin}_${version}_${platform/\//_}.tar.gz dir=$scratch/plugin/$platform
+		local program=$plugin archive
 		if [[ $platform == windows/* ]]; then program+=.exe; fi
-		build $plugin "$platform" "$dir/$program"
-		install -m 644 LICENSE "$dir"
-		tar --create --sort=name --mtime="@$SOURCE_DATE_EPOCH" --owner=0 --group=0 --numeric-owner --mode=go-w \
-			--directory="$dir" LICENSE "$program" | gzip --no-name >"$1/$archive"
+		archive=$(basename "$(hack/plugin-archive.sh "$1" "$version" "$platform")")
 		cat >>"$1/autoscaler.yaml" <<-MANIFEST
 			  - selector: {matchLabels: {os: ${platform%/*}, arch: ${platform#*/}}}
 			    uri: $downloads/$archive
@@ -152,7 +151,7 @@ check_release() {
 not() { ! "$@"; }
 
 krew() {
-	"$GO" build -modfile=test/tools/krew/go.mod -o "$scratch/kubectl-krew" sigs.k8s.io/krew/cmd/krew
+	"$GO" build -modfile=hack/krew/go.mod -o "$scratch/kubectl-krew" sigs.k8s.io/krew/cmd/krew
 	KREW_ROOT=$scratch/krew KREW_NO_UPGRADE_CHECK=1 "$scratch/kubectl-krew" "$@"
 }
 
@@ -169,7 +168,7 @@ dockerfile_builds() {
 
 echo "release: making $version in dist/"
 # A bill has the sum of the tool that wrote it.
-"$GO" build -trimpath -buildvcs=false -modfile=test/tools/image/go.mod -o "$scratch/cyclonedx-gomod" github.com/CycloneDX/cyclonedx-gomod/cmd/cyclonedx-gomod
+"$GO" build -trimpath -buildvcs=false -modfile=hack/image/go.mod -o "$scratch/cyclonedx-gomod" github.com/CycloneDX/cyclonedx-gomod/cmd/cyclonedx-gomod
 helm=$("$GO" run ./test/env/cmd build --tools=helm4)
 make_release "$PWD/dist"
 check_release "$PWD/dist"

@@ -1,4 +1,4 @@
-module example.com/platform/autoscale-operator/test/tools/generate
+module example.com/platform/autoscale-operator/hack/generate
 
 go 1.26.7
 

@@ -1,4 +1,4 @@
-module example.com/platform/autoscale-operator/test/tools/lint
+module example.com/platform/autoscale-operator/hack/lint
 
 go 1.26.7
 

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Checks, without touching the work tree, that generated files, the go.mod files
-# and the formatting are what the commands that write them would write now.
+# Checks that generated code, the go.mod files and the formatting are up to date, without changing
+# the work tree. The tables that tests generate are checked by those tests.
 set -o errexit -o nounset -o pipefail
-cd "$(dirname "$0")/../.."
+cd "$(dirname "$0")/.."
 GO=${GO:-go}
 MAKE=${MAKE:-make}
 
@@ -28,9 +28,9 @@ verify_generated() {
 	files | tar --null --files-from=- --create --file="$scratch/tree.tar"
 	tar --extract --file="$scratch/tree.tar" --directory="$scratch/now"
 	tar --extract --file="$scratch/tree.tar" --directory="$scratch/anew"
-	if ! "$MAKE" --directory="$scratch/anew" generate GO="$GO" >"$scratch/generate.log" 2>&1; then
+	if ! "$MAKE" --directory="$scratch/anew" generate-code GO="$GO" >"$scratch/generate.log" 2>&1; then
 		cat "$scratch/generate.log" >&2
-		fail "make generate fails"
+		fail "make generate-code fails"
 		return
 	fi
 	if ! diff --recursive --unified --new-file --exclude=bin "$scratch/now" "$scratch/anew" >"$scratch/generated.diff"; then
@@ -65,7 +65,7 @@ verify_versions() {
 		$2 !~ /^v[0-9]/ || $2 ~ /incompatible$/ { next }
 		FILENAME == "go.mod" { version[$1] = $2; next }
 		$1 in version && $2 != version[$1] { print FILENAME " has " $1 " " $2 ", go.mod has " version[$1] }
-	' go.mod test/tools/*/go.mod)
+	' go.mod hack/*/go.mod test/tools/*/go.mod)
 }
 
 verify_formatting() {

@@ -1,4 +1,4 @@
-module example.com/platform/autoscale-operator/test/tools/krew
+module example.com/platform/autoscale-operator/hack/krew
 
 go 1.26.7
 

@@ -1,5 +1,5 @@
-// Command generate writes the chart's values.schema.json and the table of values in its
-// README, from values.yaml with its comments and from schema.yaml.
+// Command chartschema writes the chart's values.schema.json and the table of values in its
+// README, from values.yaml with its comments and from schema.yaml. Run it in the repository's root.
 package main
 
 import (
@@ -11,8 +11,6 @@ import (
 
 	yamlv3 "go.yaml.in/yaml/v3"
 	"sigs.k8s.io/yaml"
-
-	"example.com/platform/autoscale-operator/test/env/binaries"
 )
 
 // The table of values is between these lines of the README.
@@ -29,15 +27,11 @@ func main() {
 }
 
 func generate() error {
-	root, err := binaries.CheckoutRoot()
+	constraints, err := os.ReadFile(filepath.Join("hack", "chartschema", "schema.yaml"))
 	if err != nil {
 		return err
 	}
-	constraints, err := os.ReadFile(filepath.Join(root, "test", "chart", "generate", "schema.yaml"))
-	if err != nil {
-		return err
-	}
-	chart := filepath.Join(root, "charts", "autoscale-operator")
+	chart := filepath.Join("charts", "autoscale-operator")
 	values, err := os.ReadFile(filepath.Join(chart, "values.yaml"))
 	if err != nil {
 		return err
