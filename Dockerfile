@@ -2,7 +2,7 @@
 #
 #   docker build --build-arg VERSION=v0.1.0 --tag autoscale-operator:v0.1.0 .
 #
-# `make image` makes one with the same programs without either; docs/release.md.
+# `make image` builds the same binary into an image without either; see docs/install.md.
 
 # The compiler is that of go.mod: another one gives other bytes.
 ARG GO_VERSION=1.26.7

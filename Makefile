@@ -10,7 +10,7 @@ GO ?= go
 # Compiling is faster without information for debuggers. Stack traces do not need it.
 export GOFLAGS := -gcflags=all=-dwarf=false $(shell $(GO) env GOFLAGS)
 
-# Tools live in modules of their own, so that their dependencies stay out of the product's go.mod.
+# The generators and the linter are pinned by their own modules under hack/.
 CONTROLLER_GEN := $(GO) tool -modfile=hack/generate/go.mod controller-gen
 CRD_REF_DOCS := $(GO) tool -modfile=hack/generate/go.mod crd-ref-docs
 GOLANGCI_LINT := $(GO) tool -modfile=hack/lint/go.mod golangci-lint
@@ -37,6 +37,8 @@ VALUES ?=
 IMAGE ?= registry.example.com/platform/autoscale-operator
 VERSION ?= v$(shell sed -n 's/^appVersion: *"\{0,1\}v\{0,1\}\([^"]*\)"\{0,1\}$$/\1/p' charts/autoscale-operator/Chart.yaml)
 PLATFORMS ?= linux/$(shell $(GO) env GOARCH)
+# The cluster's version for install-manifest. The default is the newest.
+KUBE_VERSION ?=
 # The kube-apiserver binary for test-apiserver.
 APISERVER ?=
 # Nodes of the cluster, and the time that a pod takes to become ready there.
@@ -152,9 +154,9 @@ deploy: ## Build and push the image, and install the chart in the current cluste
 			$(if $(VALUES),--values='$(VALUES)') --set-string='image.repository=$(IMAGE),image.tag=$(VERSION)' --set-string="image.digest=$$digest"
 
 .PHONY: install-manifest
-install-manifest: ## Render the chart into one manifest for kubectl, bin/install.yaml. VALUES=file sets chart values.
+install-manifest: ## Render the chart into one manifest for kubectl, bin/install.yaml. VALUES=file sets chart values; KUBE_VERSION=1.35 is for clusters before 1.36.
 	@mkdir -p bin
-	@$(CLUSTER) manifest --values='$(VALUES)' >bin/install.yaml
+	@$(CLUSTER) manifest --values='$(VALUES)' --kube-version='$(KUBE_VERSION)' >bin/install.yaml
 
 .PHONY: release-dry-run
 release-dry-run: ## Build and test all release files in dist/, and publish nothing. VERSION=v0.1.0.

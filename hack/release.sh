@@ -3,8 +3,8 @@
 #
 #	hack/release.sh v0.1.0
 #
-# The files depend only on the commit, the version and the Go version. A second run checks that.
-# REPOSITORY_URL is where the release will be published; the krew manifest points there.
+# The files depend only on the commit, the version, the Go version and $REPOSITORY_URL, to which the
+# krew manifest points. A second run checks that.
 set -o errexit -o nounset -o pipefail
 cd "$(dirname "$0")/.."
 GO=${GO:-go}
@@ -71,11 +71,11 @@ plugins() {
 	for platform in linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64; do
 		local program=$plugin archive
 		if [[ $platform == windows/* ]]; then program+=.exe; fi
-		archive=$(basename "$(hack/plugin-archive.sh "$1" "$version" "$platform")")
+		archive=$(hack/plugin-archive.sh "$1" "$version" "$platform")
 		cat >>"$1/autoscaler.yaml" <<-MANIFEST
 			  - selector: {matchLabels: {os: ${platform%/*}, arch: ${platform#*/}}}
-			    uri: $downloads/$archive
-			    sha256: $(sha256sum "$1/$archive" | cut -d ' ' -f 1)
+			    uri: $downloads/${archive##*/}
+			    sha256: $(sha256sum "$archive" | cut -d ' ' -f 1)
 			    bin: $program
 		MANIFEST
 	done
@@ -86,7 +86,7 @@ chart_and_manifests() {
 	find "$scratch/$name" -exec touch --date="@$SOURCE_DATE_EPOCH" {} +
 	HOME=$scratch "$helm" package "$scratch/$name" --version="${version#v}" --app-version="$version" --destination="$1" >/dev/null
 	awk 'FNR == 1 && !/^---/ { print "---" } { print }' config/crd/*.yaml >"$1/${name}_${version}_crds.yaml"
-	# docs/install.md has the secret replaced.
+	# Users replace the secret, as docs/release.md shows.
 	local set=image.tag=$version,webhook.pathSecret=replacethisbyarandomsecretofyourown
 	"$GO" run ./test/env/cmd manifest --set="$set" >"$1/${name}_${version}_install.yaml"
 	"$GO" run ./test/env/cmd manifest --set="$set" --kube-version=1.35 >"$1/${name}_${version}_install-before-1.36.yaml"

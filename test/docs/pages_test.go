@@ -22,10 +22,10 @@ import (
 	"example.com/platform/autoscale-operator/webhook/rules"
 )
 
-// pages are those whose fenced blocks this package and test/operator check.
+// pages are those whose fenced blocks this package, test/operator and test/upgrade check.
 var pages = []string{
 	"ci-dry-run", "disaster-recovery", "gitops", "handover-hpa", "handover-keda", "install",
-	"manual-takeover", "rbac", "rollout", "security", "upgrade",
+	"manual-takeover", "rbac", "rollout", "security", "tutorial", "upgrade",
 }
 
 func page(name string) string { return filepath.Join(root, "docs", name+".md") }

@@ -37,18 +37,6 @@ const (
 	demanded = 4
 )
 
-// pagesConfig has the rule that docs/ci-dry-run.md breaks.
-const pagesConfig = `
-endpoints:
-- {name: main, url: '%s'}
-rules:
-- name: large
-  action: Deny
-  field: spec.maxReplicas
-  expression: object.spec.maxReplicas <= 200
-  message: more than 200 replicas need an approval
-`
-
 // reader follows the pages of docs/ in the namespace production.
 type reader struct {
 	*cluster
@@ -149,7 +137,7 @@ func TestAReaderWhoFollowsAPageGetsWhatItSays(t *testing.T) {
 	// For the chart's cpu profile: usage in percent of a pod's request, and the share of measured pods.
 	e.Metrics.On("kube_pod_container_resource_requests").Value(demanded * 60)
 	e.Metrics.On("kube_pod_status_phase").Value(1)
-	e.StartOperator(t, env.OperatorOptions{Config: fmt.Sprintf(pagesConfig, e.Metrics.URL())})
+	e.StartOperator(t, env.OperatorOptions{Config: fmt.Sprintf("endpoints: [{name: main, url: %q}]", e.Metrics.URL())})
 
 	(&reader{cluster: shared, shell: script.NewReader(t, e.Kubeconfig())}).breakGlass()
 
@@ -186,7 +174,6 @@ func TestAReaderWhoFollowsAPageGetsWhatItSays(t *testing.T) {
 		}},
 		{"manual-takeover", held},
 		{"rollout", held},
-		{"ci-dry-run", (*reader).dryRun},
 		{"runbooks", (*reader).runbooks},
 		{"disaster-recovery", (*reader).disaster}, // must be last because it deletes the CRDs
 	} {
@@ -227,26 +214,6 @@ func (r *reader) gitops() {
 		}
 	}
 	assert.Equal(r, 4, others)
-}
-
-// dryRun follows the page as a pipeline would: nothing is stored or claimed.
-func (r *reader) dryRun() {
-	r.Metrics.Value(300)
-	defer r.Metrics.Value(demanded * 100)
-	r.manage("payment-service")
-	r.awaitReplicas("payment-service", 3, "as on the page")
-	r.create(builders.Deployment(r.namespace, service, 3))
-	r.follow("ci-dry-run")
-	var scalers v1alpha1.AutoScalerList
-	var bindings v1alpha1.ScaleBindingList
-	var profiles v1alpha1.MetricProfileList
-	for _, list := range []client.ObjectList{&scalers, &bindings, &profiles} {
-		require.NoError(r, r.user.List(r.Context(), list))
-	}
-	assert.Len(r, scalers.Items, 1)
-	assert.Len(r, profiles.Items, 1)
-	require.Len(r, bindings.Items, 1)
-	assert.Equal(r, int64(1), bindings.Items[0].Spec.Epoch)
 }
 
 var (

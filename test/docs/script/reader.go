@@ -15,28 +15,45 @@ import (
 // settings and caches are kept out.
 func NewReader(tb testing.TB, kubeconfig string) *Reader {
 	tb.Helper()
-	tools, err := binaries.Build(tb.Context(), os.Stderr, binaries.Kubectl, binaries.Helm4)
-	require.NoError(tb, err)
 	plugin, err := binaries.Checkout(tb.Context(), os.Stderr, "./cmd/kubectl-autoscaler")
 	require.NoError(tb, err)
 	root, err := binaries.CheckoutRoot()
 	require.NoError(tb, err)
-	home, dir := tb.TempDir(), tb.TempDir()
-	bin := filepath.Join(home, "bin")
-	require.NoError(tb, os.Mkdir(bin, 0o700))
-	for link, target := range map[string]string{
-		filepath.Join(bin, "kubectl"):            tools.Path(binaries.Kubectl),
-		filepath.Join(bin, "helm"):               tools.Path(binaries.Helm4),
-		filepath.Join(bin, "kubectl-autoscaler"): plugin,
-		filepath.Join(dir, "charts"):             filepath.Join(root, "charts"),
-		filepath.Join(dir, "config"):             filepath.Join(root, "config"),
-	} {
-		require.NoError(tb, os.Symlink(target, link))
+	r, bin := newShell(tb, kubeconfig)
+	require.NoError(tb, os.Symlink(plugin, filepath.Join(bin, "kubectl-autoscaler")))
+	for _, name := range []string{"charts", "config"} {
+		require.NoError(tb, os.Symlink(filepath.Join(root, name), filepath.Join(r.Dir, name)))
 	}
+	r.Env = append(r.Env, "HOME="+tb.TempDir())
+	return r
+}
+
+// NewBuilder imitates the shell of a user who builds from source: an empty folder, kubectl without the
+// plugin, and helm. $REPO is the checkout, and $GOBIN is an otherwise unused folder in the PATH. Builds use
+// Go's ordinary flags instead of the reproducible ones, so that they find their dependencies in the cache.
+func NewBuilder(tb testing.TB, kubeconfig string) *Reader {
+	tb.Helper()
+	root, err := binaries.CheckoutRoot()
+	require.NoError(tb, err)
+	r, bin := newShell(tb, kubeconfig)
+	r.Env = append(r.Env, "REPO="+root, "GOBIN="+bin, "PROGRAM_BUILD=go build", "DOCKER_CONFIG="+tb.TempDir(),
+		// The test may run under make, whose variables would reach the reader's make.
+		"MAKEFLAGS=", "MAKELEVEL=")
+	return r
+}
+
+// newShell returns a reader with kubectl and helm, and the folder that is first in its PATH.
+func newShell(tb testing.TB, kubeconfig string) (r *Reader, bin string) {
+	tb.Helper()
+	tools, err := binaries.Build(tb.Context(), os.Stderr, binaries.Kubectl, binaries.Helm4)
+	require.NoError(tb, err)
+	bin, state := tb.TempDir(), tb.TempDir()
+	require.NoError(tb, os.Symlink(tools.Path(binaries.Kubectl), filepath.Join(bin, "kubectl")))
+	require.NoError(tb, os.Symlink(tools.Path(binaries.Helm4), filepath.Join(bin, "helm")))
 	return &Reader{
-		Dir: dir, Log: tb.Output(),
+		Dir: tb.TempDir(), Log: tb.Output(),
 		Env: append(os.Environ(), "PATH="+bin+string(os.PathListSeparator)+os.Getenv("PATH"), "KUBECONFIG="+kubeconfig,
-			"KUBECACHEDIR="+filepath.Join(home, "kube"), "KUBERC=off", "HOME="+home,
-			"HELM_CACHE_HOME="+home, "HELM_CONFIG_HOME="+home, "HELM_DATA_HOME="+home),
-	}
+			"KUBECACHEDIR="+filepath.Join(state, "kube"), "KUBERC=off",
+			"HELM_CACHE_HOME="+state, "HELM_CONFIG_HOME="+state, "HELM_DATA_HOME="+state),
+	}, bin
 }

@@ -13,7 +13,8 @@ import (
 	"time"
 )
 
-const blockTimeout = 3 * time.Minute
+// blockTimeout leaves time for a block that compiles a binary on a busy machine.
+const blockTimeout = 10 * time.Minute
 
 // Reader runs the commands in a document.
 type Reader struct {
