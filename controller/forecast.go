@@ -1,10 +1,7 @@
 package controller
 
 import (
-	"cmp"
 	"fmt"
-	"math"
-	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -13,115 +10,80 @@ import (
 	"example.com/platform/autoscale-operator/scaling"
 )
 
+// A forecast costs more than it helps if its error stays above maxErrorPercent for unneededFor.
 const (
-	// defaultStartup is the time until new pods are ready, before any were seen.
-	defaultStartup = 2 * time.Minute
-	// errorWindow is the time that the error is a moving average of.
-	errorWindow = 24 * time.Hour
-	// A forecast costs more than it brings if its error is above maxErrorPercent for unneededFor.
-	maxErrorPercent, unneededFor = 80, 7 * 24 * time.Hour
-	// storedWeight is the number of replicas that the error of a stored status counts as.
-	storedWeight = 10
+	maxErrorPercent = 80
+	unneededFor     = 7 * 24 * time.Hour
 )
 
-// forecastState is what an AutoScaler has learnt about its forecasts.
+// forecastState is what an AutoScaler has learned about its forecasts.
 type forecastState struct {
-	lookahead time.Duration // 0: not known
-	// The forecast that is being checked: from so many replicas to so many, by the time due.
-	from, to, peak int32
-	due            time.Time
-	// added and unneeded are sums of replicas, which decay with time.
-	added, unneeded float64
-	updated         time.Time
+	startup    startupTimer
+	lookaheads recentLookaheads
+	accuracy   forecastAccuracy
 }
 
-// learnLookahead averages, so that one slow pod does not decide alone.
-func (s *forecastState) learnLookahead(measured time.Duration) {
-	s.lookahead = (cmp.Or(s.lookahead, measured) + measured) / 2
-}
-
-// check compares one forecast at a time with the highest demand that follows it, and returns the error in percent.
-func (s *forecastState) check(now time.Time, lookahead time.Duration, demand, forecast int32) int32 {
-	decay := math.Exp(-now.Sub(s.updated).Abs().Hours() / errorWindow.Hours())
-	s.added, s.unneeded, s.updated, s.peak = s.added*decay, s.unneeded*decay, now, max(s.peak, demand)
-	if s.to == s.from || now.After(s.due) {
-		s.added, s.unneeded = s.added+float64(s.to-s.from), s.unneeded+float64(max(0, s.to-s.peak))
-		s.from, s.to, s.peak, s.due = demand, max(demand, forecast), demand, now.Add(lookahead+scaling.PastLoadStep)
+// restoredForecast continues from a stored status, which may be nil.
+func restoredForecast(stored *v1alpha1.ForecastStatus, now time.Time) forecastState {
+	if stored == nil {
+		return forecastState{}
 	}
-	return int32(math.Round(100 * s.unneeded / max(1, s.added)))
+	state := forecastState{accuracy: restoredAccuracy(stored.ErrorPercent, now)}
+	if stored.LookaheadSeconds > 0 {
+		state.lookaheads = recentLookaheads{time.Duration(stored.LookaheadSeconds) * time.Second}
+	}
+	return state
 }
 
-func (e *evaluation) lookahead() time.Duration {
-	return cmp.Or(e.state.forecast.lookahead, scaling.Lookahead(defaultStartup, e.policy.PollInterval))
-}
-
-// forecasts returns one for each metric.
+// forecasts returns the forecast of each metric.
 func (e *evaluation) forecasts() []scaling.Forecast {
-	all := make([]scaling.Forecast, len(e.past))
-	for i, s := range e.past {
-		if s.Past != nil {
-			all[i] = s.Past.Forecast(e.now, e.lookahead())
+	forecasts, lookahead := make([]scaling.Forecast, len(e.past)), e.lookahead()
+	for i, sample := range e.past {
+		if sample.Past != nil {
+			forecasts[i] = sample.Past.Forecast(e.now, lookahead)
 		}
 	}
-	return all
+	return forecasts
 }
 
-// describeForecast returns what the forecast adds to the decision, or would add.
+// describeForecast returns what the forecast adds to the decision, or would add. It is nil if the forecast is off.
 func (e *evaluation) describeForecast() *v1alpha1.ForecastStatus {
 	if e.autoScaler.ForecastMode() == v1alpha1.ForecastOff {
 		return nil
 	}
-	s := &v1alpha1.ForecastStatus{LookaheadSeconds: int32(e.lookahead().Seconds())}
-	for i, f := range e.forecasts() {
-		s.Days = max(s.Days, int32(f.Days)) //nolint:gosec // at most 7
-		replicas := min(e.policy.Metrics[i].Forecast(e.samples[i], f), e.policy.MaxReplicas)
-		if e.decision.Metrics[i].Validity == scaling.Valid && replicas > max(e.decision.Recommended, s.Replicas) {
-			s.Replicas, s.Reason = replicas, fmt.Sprintf("metric %q: on at least 2 of the last %d days the load grew by %.3g within %d s of %s",
-				e.policy.Metrics[i].Name, f.Days, f.Growth, s.LookaheadSeconds, e.now.UTC().Format("15:04 MST"))
+	status := e.highestForecast()
+	accuracy := &e.state.forecast.accuracy
+	accuracy.observe(e.now, e.lookahead(), e.decision.Recommended, status.Replicas)
+	status.ErrorPercent = accuracy.errorPercent()
+	if status.ErrorPercent > maxErrorPercent {
+		status.UnneededSince = e.unneededSince()
+	}
+	return status
+}
+
+// highestForecast describes the metric whose forecast exceeds the present demand the most, if any does.
+func (e *evaluation) highestForecast() *v1alpha1.ForecastStatus {
+	status := &v1alpha1.ForecastStatus{LookaheadSeconds: int32(e.lookahead().Seconds())}
+	for i, forecast := range e.forecasts() {
+		status.Days = max(status.Days, int32(forecast.Days)) //nolint:gosec // at most 7
+		if e.decision.Metrics[i].Validity != scaling.Valid {
+			continue
+		}
+		metric := &e.policy.Metrics[i]
+		replicas := min(metric.Forecast(e.samples[i], forecast), e.policy.MaxReplicas)
+		if replicas > max(e.decision.Recommended, status.Replicas) {
+			status.Replicas = replicas
+			status.Reason = fmt.Sprintf("metric %q: on at least 2 of the last %d days the load grew by %.3g within %d s of %s",
+				metric.Name, forecast.Days, forecast.Growth, status.LookaheadSeconds, e.now.UTC().Format("15:04 MST"))
 		}
 	}
-	s.ErrorPercent = e.state.forecast.check(e.now, e.lookahead(), e.decision.Recommended, s.Replicas)
-	if s.ErrorPercent > maxErrorPercent {
-		s.UnneededSince = cmp.Or(cmp.Or(e.autoScaler.Status.Forecast, s).UnneededSince, storedTime(e.now))
-	}
-	return s
+	return status
 }
 
-// Why a forecast cannot use a metric.
-const (
-	noHistoryInAPI      = "Kubernetes' metrics APIs keep no history; use a MetricProfile, such as the chart's cpu"
-	noHistoryOfAverage  = "the number of pods in the average is not known; use a MetricProfile with a total, or with an outermost avg over series with the label pod"
-	noHistoryOfPodLevel = "the pods have pod-level requests, which kube-state-metrics does not export; use a MetricProfile with an absolute target, such as the chart's cpu-cores"
-)
-
-// totalMissesRequests reports whether a profile's total is relative to other requests than the pods have.
-func (e *evaluation) totalMissesRequests(metric int) bool {
-	perPod := e.policy.Metrics[metric].PerPod
-	return perPod != nil && perPod.RelativeToRequest && slices.ContainsFunc(e.inputs[metric].pods, func(p scaling.Pod) bool { return p.PodLevel })
-}
-
-func (e *evaluation) noHistoryMessage() string {
-	message := "a forecast needs a metric whose past load is in Prometheus"
-	for i := range e.inputs {
-		message += fmt.Sprintf("; metric %q: %s", e.policy.Metrics[i].Name, e.inputs[i].noHistory)
+// unneededSince returns when the error became too high: the stored time, or else now.
+func (e *evaluation) unneededSince() *metav1.Time {
+	if stored := e.autoScaler.Status.Forecast; stored != nil && stored.UnneededSince != nil {
+		return stored.UnneededSince
 	}
-	return message
-}
-
-// forecastUseful: the forecast adds replicas before the load grows.
-func (e *evaluation) forecastUseful() metav1.Condition {
-	failed := slices.IndexFunc(e.past, func(s scaling.Sample) bool { return s.Reason != "" })
-	switch {
-	case e.forecast == nil:
-		return notEvaluated
-	case failed >= 0:
-		return isUnknown(e.past[failed].Reason, "the load of the last days is not known: "+e.past[failed].Message)
-	case !slices.ContainsFunc(e.inputs, func(in metricInput) bool { return in.noHistory == "" }):
-		return isFalse(v1alpha1.ReasonNoHistory, e.noHistoryMessage())
-	case e.forecast.Days == 0:
-		return isFalse(v1alpha1.ReasonNoDailyPattern, "no replicas are added, because the load does not repeat itself daily or fewer than 3 days are known")
-	case e.forecast.UnneededSince != nil && e.now.Sub(e.forecast.UnneededSince.Time) >= unneededFor:
-		return isFalse(v1alpha1.ReasonMostlyUnneeded, "the forecast costs more than it brings: for a week most of the replicas that it added were not needed")
-	}
-	return isTrue(v1alpha1.ReasonDailyPattern, "the load repeats itself daily")
+	return storedTime(e.now)
 }

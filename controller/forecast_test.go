@@ -108,16 +108,131 @@ func TestTheErrorIsKnownAfterADayAndAWeekOfUnneededReplicasIsReported(t *testing
 	}
 }
 
-func TestAForecastLooksAheadAsFarAsNewPodsTook(t *testing.T) {
-	for took, want := range map[time.Duration]time.Duration{40 * time.Second: 85 * time.Second, time.Hour: scaling.MaxLookahead} {
-		f := tellingAt(t)
-		e := f.evaluate(8)
-		e.target.replicas = 8
-		f.observeWrite(e)
-		f.after(took)
-		f.evaluate(8, func(e *evaluation) { e.base, e.target.replicas, e.target.ready = 8, 8, 8 })
-		assert.Equal(t, want, e.lookahead())
-		e.state.forecast.learnLookahead(want - time.Minute)
-		assert.Equal(t, want-30*time.Second, e.lookahead(), "an average")
+func TestForecastUseful(t *testing.T) {
+	t.Run("an average whose series have no pod label has no history", func(t *testing.T) {
+		e := forecasting(v1alpha1.ForecastScale, scaling.Sample{Validity: scaling.Valid})
+		e.policy.Metrics[0].Semantics = scaling.PerReplicaAverage
+		e.samples[0] = e.withReplicas(0, scaling.Sample{Validity: scaling.Valid, Value: 100})
+		c := e.forecastUseful()
+		assert.Equal(t, v1alpha1.ReasonNoHistory, c.Reason)
+		assert.Contains(t, c.Message, "the number of pods in the average is not known")
+
+		e.samples[0] = e.withReplicas(0, scaling.Sample{Validity: scaling.Valid, Value: 100, Replicas: 9})
+		assert.Equal(t, v1alpha1.ReasonNoDailyPattern, e.forecastUseful().Reason, "with a pod count")
+	})
+	t.Run("a metric that cannot be queried says nothing about a pattern", func(t *testing.T) {
+		e := forecasting(v1alpha1.ForecastScale, scaling.Sample{})
+		e.samples[0] = invalid("ProfileNotFound", "there is no such MetricProfile")
+		c := e.forecastUseful()
+		assert.Equal(t, metav1.ConditionUnknown, c.Status)
+		assert.Equal(t, "ProfileNotFound", c.Reason)
+	})
+}
+
+// startingPods is a workload with a forecast, polled every 15 s, whose pods become ready when a test says so.
+type startingPods struct {
+	*evaluation
+	reconciler *Reconciler
+	clock      *clocktesting.FakePassiveClock
+	// readyAt has the time at which each pod becomes ready.
+	readyAt []time.Time
+}
+
+// never is the startup time of a pod that is stuck.
+const never = 1000 * time.Hour
+
+func newStartingPods() *startingPods {
+	clock := clocktesting.NewFakePassiveClock(noon)
+	e := forecasting(v1alpha1.ForecastObserve, pastLoad())
+	e.state = &state{}
+	e.policy.MaxReplicas = 100
+	w := &startingPods{evaluation: e, reconciler: New(Options{Clock: clock}), clock: clock, readyAt: make([]time.Time, 4)}
+	w.poll(len(w.readyAt))
+	return w
+}
+
+// poll evaluates a load that needs this many replicas, and lets a poll interval pass.
+func (w *startingPods) poll(needed int) {
+	w.now, w.target.replicas, w.target.ready = w.clock.Now(), 0, 0
+	for _, at := range w.readyAt {
+		w.target.replicas++
+		if !at.After(w.now) {
+			w.target.ready++
+		}
 	}
+	w.samples = []scaling.Sample{{Validity: scaling.Valid, Value: float64(100 * needed)}}
+	_, _ = w.reconciler.decide(context.Background(), w.evaluation)
+	if needed != len(w.readyAt) {
+		w.reconciler.Telemetry.observeWrite(w.evaluation)
+	}
+	w.clock.SetTime(w.now.Add(w.policy.PollInterval))
+}
+
+// add scales up by one pod for each startup time.
+func (w *startingPods) add(startups ...time.Duration) *startingPods {
+	w.poll(len(w.readyAt) + len(startups))
+	for _, startup := range startups {
+		w.readyAt = append(w.readyAt, w.now.Add(startup))
+	}
+	return w
+}
+
+func (w *startingPods) wait(d time.Duration) *startingPods {
+	for range d / w.policy.PollInterval {
+		w.poll(len(w.readyAt))
+	}
+	return w
+}
+
+func TestLookahead(t *testing.T) {
+	const usual = 30 * time.Second
+	// learned is a workload that has scaled up three times, with a look-ahead of 75 s.
+	learned := func() *startingPods {
+		return newStartingPods().add(usual).wait(time.Hour).add(usual).wait(time.Hour).add(usual).wait(time.Hour)
+	}
+	t.Run("follows the first scale-up that is faster than assumed", func(t *testing.T) {
+		w := newStartingPods()
+		assert.Equal(t, 165*time.Second, w.lookahead())
+		assert.Equal(t, 75*time.Second, w.add(usual, usual).wait(time.Minute).lookahead())
+	})
+	t.Run("ignores a pod that never becomes ready", func(t *testing.T) {
+		w := learned().add(usual, never, usual).wait(time.Hour)
+		for range 6 {
+			assert.Equal(t, 75*time.Second, w.add(usual).wait(time.Hour).lookahead())
+		}
+	})
+	t.Run("ignores a scale-up whose only pod never becomes ready", func(t *testing.T) {
+		w := learned().add(never).wait(5 * time.Minute)
+		for range 6 {
+			assert.Equal(t, 75*time.Second, w.add(usual).wait(time.Hour).lookahead())
+		}
+	})
+	t.Run("ignores a single slow scale-up", func(t *testing.T) {
+		assert.Equal(t, 75*time.Second, learned().add(time.Hour).wait(2*time.Hour).lookahead())
+		assert.Equal(t, 165*time.Second, newStartingPods().add(time.Hour).wait(2*time.Hour).lookahead(), "the first one")
+	})
+	t.Run("keeps learning alongside a stuck pod", func(t *testing.T) {
+		w := learned().add(never).wait(time.Hour)
+		for range 3 {
+			w.add(4 * time.Minute).wait(time.Hour)
+		}
+		assert.Equal(t, 285*time.Second, w.lookahead())
+	})
+	t.Run("does not take the pods of an earlier step for the new ones", func(t *testing.T) {
+		w := newStartingPods()
+		for range 40 {
+			w.add(2 * time.Minute)
+		}
+		assert.Equal(t, 165*time.Second, w.wait(time.Hour).lookahead())
+	})
+	t.Run("has an upper limit", func(t *testing.T) {
+		w := newStartingPods().add(time.Hour).wait(2 * time.Hour).add(time.Hour).wait(2 * time.Hour)
+		assert.Equal(t, scaling.MaxLookahead, w.lookahead())
+	})
+	t.Run("survives a restart", func(t *testing.T) {
+		w := learned()
+		w.autoScaler.Status.Forecast = w.forecast
+		w.state = restoredState(w.autoScaler, w.now)
+		assert.Equal(t, 75*time.Second, w.wait(time.Minute).lookahead())
+	})
 }

@@ -186,7 +186,6 @@ func (t *Telemetry) observeReady(e *evaluation, o *observation, now time.Time) {
 		return
 	default:
 		t.readyLag.Observe(now.Sub(u.since).Seconds())
-		e.state.forecast.learnLookahead(scaling.Lookahead(now.Sub(u.since), e.policy.PollInterval))
 	}
 	o.unready = unready{}
 }

@@ -99,12 +99,7 @@ func nameOf(a *v1alpha1.AutoScaler) types.NamespacedName {
 func restoredState(a *v1alpha1.AutoScaler, now time.Time) *state {
 	stored := &a.Status
 	s := &state{uid: a.UID, memory: spec.Memory(a, now), contention: stored.Contention.DeepCopy(), fromStatus: true}
-	if f := stored.Forecast; f != nil {
-		s.forecast = forecastState{
-			lookahead: time.Duration(f.LookaheadSeconds) * time.Second,
-			added:     storedWeight, unneeded: storedWeight * float64(f.ErrorPercent) / 100, updated: now,
-		}
-	}
+	s.forecast = restoredForecast(stored.Forecast, now)
 	if stored.TargetReplicas != nil && *stored.TargetReplicas == 0 {
 		s.suspend()
 	}

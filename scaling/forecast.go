@@ -2,116 +2,89 @@ package scaling
 
 import (
 	"cmp"
-	"math"
 	"slices"
 	"time"
 )
 
 const (
-	// ForecastDays is the number of days that a forecast is made of.
-	ForecastDays = 7
-	// MinForecastDays is the fewest of them whose load must be known.
-	MinForecastDays = 3
-	// PastLoadStep is the time between two values of a PastLoad.
-	PastLoadStep = time.Minute
 	// MaxLookahead is the longest time that a forecast covers.
 	MaxLookahead = 15 * time.Minute
-	// PatternStep is the time between the values in which a daily pattern is looked for.
-	PatternStep = 30 * time.Minute
-	// forecastWindow is how long a forecast counts, so that its pods are still there when the load is late.
+	// forecastWindow is how long a forecast stays in effect, so that its pods are still there if the load is late.
 	forecastWindow = 5 * time.Minute
 	// scrapeDelay is the usual scrape interval.
 	scrapeDelay = 30 * time.Second
 )
 
-// Lookahead is the time from a growth of the load until the pods for it are ready.
+// Lookahead is the time from a rise in load until the pods for it are ready: the load is scraped, the
+// sample is polled, and the pods start.
 func Lookahead(startup, pollInterval time.Duration) time.Duration {
 	return min(scrapeDelay+pollInterval+startup, MaxLookahead)
 }
 
-// PastLoad is the load of the last days, the latest first, in the unit of the metric's target.
-type PastLoad []PastDay
-
-// PastDay is the load of one day.
-type PastDay struct {
-	// Start is the time of today that the first value belongs to.
-	Start time.Time
-	// Values are one PastLoadStep apart. Negative and infinite ones and NaN are not known.
-	Values []float32
-}
-
-// Forecast is by how much a load may grow before new pods are ready. The zero value is none.
+// Forecast is how much a load may grow before new pods are ready. The zero value is no forecast.
 type Forecast struct {
-	// Growth is the second highest of the last days: the load grew by this much on at least two.
+	// Growth is the second highest growth of the previous days, so the load grew this much on at least two.
 	Growth float64
-	// Highest is the highest load of those days in that time.
+	// Highest is the highest load of those days in the same period.
 	Highest float64
 	// Days is the number of days that are known.
 	Days int
 }
 
-// Forecast returns what is expected of a load until lookahead later. It leaves out days of which that
-// time is not fully known.
-func (p PastLoad) Forecast(now time.Time, lookahead time.Duration) Forecast {
-	var f Forecast
-	var growth []float64
-	steps := int((min(lookahead, MaxLookahead) + PastLoadStep - 1) / PastLoadStep)
-	for _, day := range p {
-		from := int(now.Sub(day.Start) / PastLoadStep)
-		if steps <= 0 || now.Before(day.Start) || from+steps >= len(day.Values) {
-			continue
-		}
-		values := day.Values[from : from+steps+1]
-		if !slices.ContainsFunc(values, func(v float32) bool { return !isLoad(float64(v)) }) {
-			highest := float64(slices.Max(values[1:]))
-			f.Highest, growth = max(f.Highest, highest), append(growth, highest-float64(values[0]))
-		}
+// Forecast returns the fewest replicas that handle the grown load within the tolerance, but no more
+// than the busiest of the previous days needed:
+//
+//	forecast = min(ceil((needed + growth/target) / (1+ToleranceUp)), ceil(highest/target))
+func (m *Metric) Forecast(s Sample, f Forecast) int32 {
+	if !isLoad(f.Growth) || !isLoad(f.Highest) {
+		return 0
 	}
-	if len(growth) < MinForecastDays {
-		return Forecast{}
-	}
-	f.Days, f.Growth = len(growth), slices.Sorted(slices.Values(growth))[len(growth)-2]
-	return f
+	// Replicas without a sample are assumed to carry load only to prevent a scale-down.
+	s.Missing = 0
+	neededSoon := m.needed(&s) + f.Growth/m.TargetPerReplica
+	busiestDay := rawDemand(f.Highest / m.TargetPerReplica)
+	return min(m.fewestWithinTolerance(neededSoon), busiestDay)
 }
 
-// Reactive is what the workload would have without a forecast.
+// fewestWithinTolerance is the lowest count at which a need does not cause a scale-up.
+func (m *Metric) fewestWithinTolerance(needed float64) int32 {
+	return rawDemand(needed / (1 + m.Behavior.ToleranceUp))
+}
+
+// Reactive is the state that the workload would have without a forecast.
 type Reactive struct {
-	// Replicas is that count, and From and To the real one before and after the last decision.
+	// Replicas is the count without a forecast. From and To are the real count before and after the last decision.
 	Replicas, From, To int32
-	// Scales and LastDown are as in Memory.
+	// Scales and LastDown are as in Memory, for the count without a forecast.
 	Scales   []Scale
 	LastDown time.Time
 }
 
-// withForecast raises the reactive count to the forecast. The reactive count goes on by itself, unless another
-// writer changes the real one: a tolerance around forecast replicas would leave fewer than without them, or keep them.
+// appliesTo reports whether the real count is still the one that the last decision left, whether or not
+// its write succeeded. After a change by another writer, the policy continues from the real count.
+func (r *Reactive) appliesTo(current int32) bool {
+	return r != nil && r.Replicas <= current && (current == r.To || current == r.From)
+}
+
+// withForecast decides as if there were no forecast, and then raises the result to each metric's floor:
+//
+//	replicas = max(reactive count, limited(max(forecast_i over forecastWindow)))
+//
+// The reactive count is tracked separately. Otherwise the tolerance would apply around the forecast's
+// replicas, and could leave fewer replicas than without a forecast, or keep unneeded ones.
 func (p *Policy) withForecast(o *Observation, m Memory) (Decision, Memory) {
-	without, own := *o, m
-	if r := m.Reactive; r != nil && r.Replicas <= o.Current && (o.Current == r.To || o.Current == r.From) {
-		without.Current, without.Samples = r.Replicas, slices.Clone(o.Samples)
-		own.Scales, own.LastDown = unexpired(r.Scales, o.Now), r.LastDown
-		for i := range without.Samples {
-			without.Samples[i].Missing -= o.Current - r.Replicas // the forecast's pods may be starting
-		}
-	}
-	d, own := p.react(&without, own)
-	own = own.Scaled(o.Now, without.Current, d.Replicas)
-	m.PendingSince, m.InvalidSince = own.PendingSince, own.InvalidSince
-	m.Reactive = &Reactive{Replicas: d.Replicas, From: o.Current, Scales: own.Scales, LastDown: own.LastDown}
-	for i := range p.Metrics {
-		metric, t, w := &p.Metrics[i], &d.Metrics[i], &m.Windows[i]
-		if t.Validity != Valid || i >= len(o.Forecasts) || i >= len(o.Samples) {
-			continue
-		}
-		w.Forecast = w.Forecast.add(o.Now, forecastWindow, metric.Forecast(o.Samples[i], o.Forecasts[i]), higher)
-		t.Forecast = min(w.Forecast.Demands[0].Replicas, p.MaxReplicas)
-		// Replicas stay while the load needs them, and for a window after a gap in the samples.
-		keep := min(o.Current, p.MaxReplicas)
-		if o.Current == without.Current || w.Down.covers(o.Now, metric.Behavior.DownStabilization) {
-			keep = min(keep, rawDemand(metric.needed(&o.Samples[i])/(1+metric.Behavior.ToleranceUp)))
-		}
-		if limited, rule := p.limit(&metric.Behavior, max(t.Limited, t.Forecast, keep), o.Current, o.Now, &m); limited > d.Replicas {
-			d.Desired, d.Replicas, d.Rule = max(d.Desired, t.Forecast, keep), limited, cmp.Or(rule, RuleForecastFloor)
+	reactive, reactiveMemory := withoutForecast(o, m)
+	d, reactiveMemory := p.react(&reactive, reactiveMemory)
+	reactiveMemory = reactiveMemory.Scaled(o.Now, reactive.Current, d.Replicas)
+
+	// Both memories share their windows, so react has already updated those of m.
+	m.PendingSince, m.InvalidSince = reactiveMemory.PendingSince, reactiveMemory.InvalidSince
+	m.Reactive = &Reactive{Replicas: d.Replicas, From: o.Current, Scales: reactiveMemory.Scales, LastDown: reactiveMemory.LastDown}
+
+	hasForecastReplicas := o.Current != reactive.Current
+	for i := range min(len(p.Metrics), len(o.Forecasts), len(o.Samples)) {
+		if d.Metrics[i].Validity == Valid {
+			p.raiseToForecast(i, &d, o, &m, hasForecastReplicas)
 		}
 	}
 	d.holdInDoubt(p, o.Current)
@@ -120,27 +93,46 @@ func (p *Policy) withForecast(o *Observation, m Memory) (Decision, Memory) {
 	return d, m
 }
 
-// Forecast is the fewest replicas that bear the load when it has grown, within the tolerance:
-//
-//	forecast = ceil((needed + growth/target) / (1+ToleranceUp)), at most ceil(highest/target)
-func (m *Metric) Forecast(s Sample, f Forecast) int32 {
-	if !isLoad(f.Growth) || !isLoad(f.Highest) {
-		return 0
+// withoutForecast returns the observation and the memory that the workload would have if no forecast had
+// added replicas.
+func withoutForecast(o *Observation, m Memory) (Observation, Memory) {
+	reactive, last := *o, m.Reactive
+	if !last.appliesTo(o.Current) {
+		return reactive, m
 	}
-	s.Missing = 0
-	grown := rawDemand((m.needed(&s) + f.Growth/m.TargetPerReplica) / (1 + m.Behavior.ToleranceUp))
-	return min(grown, rawDemand(f.Highest/m.TargetPerReplica))
-}
-
-// RepeatsDaily reports whether a load has a daily pattern: whether its correlation with the load
-// of the day before is above 0.5. Values that are no load do not count.
-func RepeatsDaily[N float32 | float64](values []N, perDay int) bool {
-	var n, x, y, xx, yy, xy float64
-	for i := perDay; i < len(values); i++ {
-		today, before := float64(values[i]), float64(values[i-perDay])
-		if isLoad(today) && isLoad(before) {
-			n, x, y, xx, yy, xy = n+1, x+today, y+before, xx+today*today, yy+before*before, xy+today*before
+	m.Scales, m.LastDown = unexpired(last.Scales, o.Now), last.LastDown
+	reactive.Current = last.Replicas
+	if added := o.Current - last.Replicas; added > 0 {
+		// The added pods may still be starting, and must not count as replicas without a sample.
+		reactive.Samples = slices.Clone(o.Samples)
+		for i := range reactive.Samples {
+			reactive.Samples[i].Missing -= added
 		}
 	}
-	return n >= (MinForecastDays-1)*float64(perDay)/2 && n*xy-x*y > 0.5*math.Sqrt((n*xx-x*x)*(n*yy-y*y))
+	return reactive, m
+}
+
+// raiseToForecast raises a decision to the highest recent forecast of metric i, within the maximum and the steps.
+func (p *Policy) raiseToForecast(i int, d *Decision, o *Observation, m *Memory, hasForecastReplicas bool) {
+	metric, trace, window := &p.Metrics[i], &d.Metrics[i], &m.Windows[i]
+
+	forecast := metric.Forecast(o.Samples[i], o.Forecasts[i])
+	window.Forecast = window.Forecast.add(o.Now, forecastWindow, forecast, higher)
+	trace.Forecast = min(window.Forecast.Demands[0].Replicas, p.MaxReplicas)
+
+	// When a forecast ends, its replicas stay for as long as the load needs them. After a gap in the
+	// samples the need is in doubt, so all of them stay for a whole scale-down window.
+	kept := min(o.Current, p.MaxReplicas)
+	inDoubt := hasForecastReplicas && !window.Down.covers(o.Now, metric.Behavior.DownStabilization)
+	if !inDoubt {
+		kept = min(kept, metric.fewestWithinTolerance(metric.needed(&o.Samples[i])))
+	}
+
+	floor := max(trace.Forecast, kept)
+	limited, limitingRule := p.limit(&metric.Behavior, max(trace.Limited, floor), o.Current, o.Now, m)
+	if limited > d.Replicas {
+		d.Desired = max(d.Desired, floor)
+		d.Replicas = limited
+		d.Rule = cmp.Or(limitingRule, RuleForecastFloor)
+	}
 }
