@@ -27,6 +27,11 @@ type draft struct {
 	notes      []note
 	// servers identifies the Prometheus servers that the source queries, in order of appearance.
 	servers []string
+	// The remaining fields are described in Draft.
+	hpa            *autoscalingv2.HorizontalPodAutoscaler
+	untranslated   []string
+	metricTriggers []int
+	targetKeys     []string
 }
 
 type noteKind int

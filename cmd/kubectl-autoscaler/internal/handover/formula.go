@@ -34,6 +34,7 @@ func (d *draft) applyModifiers(m scalingModifiers, triggers []*trigger, queries 
 	f := formula{queries: queries}
 	combined, err := f.translate(m)
 	if err != nil {
+		d.untranslated = append(d.untranslated, fmt.Sprintf("scalingModifiers are not translated, because %v", err))
 		d.note(needsReview, "scalingModifiers are not translated, because %v. Each trigger scales on its own in the draft, so its target may be wrong. Replace them with one query for the formula %q and the target %s.", err, m.Formula, m.Target)
 		return queries
 	}
@@ -75,7 +76,7 @@ func (f *formula) translate(m scalingModifiers) (triggerQuery, error) {
 	}
 	query, err := f.promQL(expression)
 	f.profile.Query = query
-	return triggerQuery{trigger: &trigger{id: "formula", MetricType: m.MetricType}, profile: f.profile, target: target}, err
+	return triggerQuery{trigger: &trigger{id: "formula", index: FromFormula, MetricType: m.MetricType}, profile: f.profile, target: target}, err
 }
 
 func (f *formula) promQL(expression ast.Expr) (string, error) {

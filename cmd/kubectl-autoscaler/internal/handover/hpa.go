@@ -6,6 +6,7 @@ import (
 
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
@@ -20,10 +21,12 @@ func (d *draft) fromHPAv2() error {
 		return err
 	}
 	d.setMetadata(&hpa.ObjectMeta)
-	return d.fromHPASpec(&hpa.Spec)
+	return d.fromHPASpec(&hpa.ObjectMeta, &hpa.Spec)
 }
 
-func (d *draft) fromHPASpec(hpa *autoscalingv2.HorizontalPodAutoscalerSpec) error {
+func (d *draft) fromHPASpec(metadata *metav1.ObjectMeta, hpa *autoscalingv2.HorizontalPodAutoscalerSpec) error {
+	d.hpa = &autoscalingv2.HorizontalPodAutoscaler{ObjectMeta: *metadata, Spec: *hpa}
+	d.hpa.SetGroupVersionKind(kinds[kindHPA])
 	if err := d.setTarget(hpa.ScaleTargetRef); err != nil {
 		return err
 	}
@@ -33,6 +36,7 @@ func (d *draft) fromHPASpec(hpa *autoscalingv2.HorizontalPodAutoscalerSpec) erro
 	metrics := hpa.Metrics
 	if len(metrics) == 0 {
 		metrics = []autoscalingv2.MetricSpec{cpuUtilization(defaultCPUUtilization)}
+		d.hpa.Spec.Metrics = metrics
 		d.note(remark, "The HPA has no metrics, so the draft has Kubernetes' default: a CPU utilization of %d%%.", defaultCPUUtilization)
 	}
 	if len(metrics) > maxMetrics {

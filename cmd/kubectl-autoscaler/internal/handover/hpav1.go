@@ -41,7 +41,7 @@ func (d *draft) fromHPAv1() error {
 		converted.Metrics = append(converted.Metrics, cpuUtilization(*percent))
 	}
 	d.setMetadata(&hpa.ObjectMeta, metricsAnnotation, behaviorAnnotation, currentMetricsAnnotation, conditionsAnnotation)
-	return d.fromHPASpec(&converted)
+	return d.fromHPASpec(&hpa.ObjectMeta, &converted)
 }
 
 func metricFromV1(from *autoscalingv1.MetricSpec) autoscalingv2.MetricSpec {

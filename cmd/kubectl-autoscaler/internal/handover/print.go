@@ -19,7 +19,7 @@ func writeManifests(w io.Writer, drafts []*draft) error {
 			objects = append(objects, p)
 		}
 		for _, object := range append(objects, d.autoScaler) {
-			text, err := marshalManifest(object)
+			text, err := Marshal(object)
 			if err != nil {
 				return err
 			}
@@ -33,8 +33,8 @@ func writeManifests(w io.Writer, drafts []*draft) error {
 	return err
 }
 
-// marshalManifest omits the status.
-func marshalManifest(object runtime.Object) (string, error) {
+// Marshal returns an object as a YAML manifest, without its status.
+func Marshal(object runtime.Object) (string, error) {
 	data, err := json.Marshal(object)
 	if err != nil {
 		return "", err

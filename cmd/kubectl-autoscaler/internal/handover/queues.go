@@ -102,7 +102,12 @@ func (d *draft) rabbitMQQueue(t *trigger) (query string, target float64, err err
 		t.reject("operation", operation, "sum, avg or max")
 	}
 	mode := cmp.Or(t.take("mode"), "QueueLength")
-	target = t.takeTarget("value", cmp.Or(t.take("queueLength"), "20"))
+	targetKey := "value"
+	if t.Metadata[targetKey] == "" && t.Metadata["queueLength"] != "" {
+		targetKey = "queueLength" // the deprecated form
+	}
+	target = t.takeTarget(targetKey, "20")
+	t.take("queueLength")
 	withVhost := func(label string) []string {
 		if vhost := d.rabbitMQVhost(t, host); vhost != "" {
 			return append(matchers, equals(label, vhost))

@@ -32,6 +32,10 @@ type trigger struct {
 
 	// id is the trigger's name, or else its type and index.
 	id string
+	// index is the position in spec.triggers, or FromFormula.
+	index int
+	// targetKey is the setting that the target was taken from.
+	targetKey string
 	// invalid collects the settings that could not be parsed.
 	invalid []string
 }
@@ -81,6 +85,7 @@ func (t *trigger) takeBool(key string, byDefault bool) bool {
 
 // takeTarget returns a number above 0. The setting is required if byDefault is empty.
 func (t *trigger) takeTarget(key, byDefault string) float64 {
+	t.targetKey = key
 	text := cmp.Or(t.take(key), byDefault)
 	value, err := strconv.ParseFloat(strings.TrimSpace(text), 64)
 	if err != nil || !(value > 0) || math.IsInf(value, 0) {
@@ -133,15 +138,14 @@ type triggerQuery struct {
 
 func (d *draft) addTriggers(triggers []*trigger, modifiers scalingModifiers) error {
 	var queries []triggerQuery
-	var untranslated []string
 	for i, t := range triggers {
-		t.id = cmp.Or(t.Name, t.Type+"-"+strconv.Itoa(i))
+		t.id, t.index = cmp.Or(t.Name, t.Type+"-"+strconv.Itoa(i)), i
 		query, err := d.translateTrigger(t, modifiers)
 		if t.err() != nil {
 			err = t.err()
 		}
 		if _, unsupported := errors.AsType[unsupportedError](err); unsupported {
-			untranslated = append(untranslated, fmt.Sprintf("trigger %s is not translated: %v", t.id, err))
+			d.untranslated = append(d.untranslated, fmt.Sprintf("trigger %s is not translated: %v", t.id, err))
 			d.note(needsReview, "Trigger %s of type %s is not translated, so the draft may run too few replicas: %v.", t.id, t.Type, err)
 			continue
 		}
@@ -161,11 +165,17 @@ func (d *draft) addTriggers(triggers []*trigger, modifiers scalingModifiers) err
 		if err := d.addProfile(q.trigger.id, q.profile, q.target); err != nil {
 			return fmt.Errorf("trigger %s: %w", q.trigger.id, err)
 		}
+		d.recordOrigin(q.trigger, q.trigger.targetKey)
 	}
 	if s := &d.autoScaler.Spec; len(s.Metrics)+len(s.Schedules) == 0 {
-		return errors.New(strings.Join(untranslated, "; "))
+		return errors.New(strings.Join(d.untranslated, "; "))
 	}
 	return nil
+}
+
+// recordOrigin must be called once for each metric, in their order.
+func (d *draft) recordOrigin(t *trigger, targetKey string) {
+	d.metricTriggers, d.targetKeys = append(d.metricTriggers, t.index), append(d.targetKeys, targetKey)
 }
 
 // translateTrigger adds schedules and resource metrics to the draft. For other triggers it returns a query,
@@ -220,6 +230,7 @@ func (d *draft) addResourceTrigger(t *trigger) error {
 	} else {
 		m.Resource = &autoscalingv2.ResourceMetricSource{Name: corev1.ResourceName(t.Type), Target: target}
 	}
+	d.recordOrigin(t, "value")
 	return d.addHPAMetric(t.Name, &m)
 }
 
