@@ -42,12 +42,29 @@ func (r *replayer) todayKind() kind {
 	return kindAutoScaler
 }
 
-// replay simulates the history from its start for a length of time.
-func (r *replayer) replay(ctx context.Context, of kind, s Settings, length time.Duration) (*timeline, error) {
+// replay simulates the whole history.
+func (r *replayer) replay(ctx context.Context, of kind, s Settings) (*timeline, error) {
 	autoscaler, err := r.autoscaler(of, s)
 	if err != nil {
 		return nil, err
 	}
+	return r.run(ctx, autoscaler, s, r.history.length())
+}
+
+// replayEarlier simulates the earlier days for the search.
+func (r *replayer) replayEarlier(ctx context.Context, of kind, s Settings) (spans, error) {
+	autoscaler, err := r.autoscaler(of, s)
+	if err != nil {
+		return nil, err
+	}
+	if of == kindAutoScaler { // the windows of an HPA do not end on the minute
+		autoscaler = skipRepeats(autoscaler, r.history.step)
+	}
+	t, err := r.run(ctx, autoscaler, s, r.history.split)
+	return t.spans, err
+}
+
+func (r *replayer) run(ctx context.Context, autoscaler simulate.Autoscaler, s Settings, length time.Duration) (*timeline, error) {
 	source := r.history.source(length)
 	t := newTimeline(r.history.step, source.rows)
 	o := simulate.Options{Start: r.history.start, Capacities: r.space.capacities, Replicas: r.firstCount(s), ReadyAfter: r.workload.ReadyAfter}

@@ -8,6 +8,7 @@
 //	history.go   which days are earlier and which are later
 //	space.go     what a pod can handle, and which settings are tried
 //	replay.go    one replay of some settings
+//	skip.go      a faster replay for ranking
 //	timeline.go  its cost and shortage
 //	budget.go    how much shortage is acceptable
 //	choose.go    the search itself
@@ -37,7 +38,7 @@ func Search(ctx context.Context, w *Workload, o Options) (*Result, error) {
 	}
 	result.Earlier, result.Later = r.history.periods()
 
-	today, err := r.replay(ctx, r.todayKind(), r.space.today, r.history.length())
+	today, err := r.replay(ctx, r.todayKind(), r.space.today)
 	if err != nil {
 		return nil, err
 	}
@@ -63,7 +64,7 @@ func Evaluate(ctx context.Context, w *Workload) (Outcome, error) {
 	if err != nil {
 		return Outcome{}, err
 	}
-	t, err := r.replay(ctx, kindAutoScaler, r.space.today, r.history.length())
+	t, err := r.replay(ctx, kindAutoScaler, r.space.today)
 	if err != nil {
 		return Outcome{}, err
 	}
@@ -74,16 +75,12 @@ func Evaluate(ctx context.Context, w *Workload) (Outcome, error) {
 func (r *replayer) best(ctx context.Context, of kind, today *timeline, o Options) (Choice, *timeline, error) {
 	earlier, later := today.split(r.history.split)
 	c := newChooser(&r.space, earlier, newBudget(earlier, r.space.maxReplicas, o), func(s Settings) (spans, error) {
-		t, err := r.replay(ctx, of, s, r.history.split)
-		if err != nil {
-			return nil, err
-		}
-		return t.spans, nil
+		return r.replayEarlier(ctx, of, s)
 	})
 	if err := c.search(of == kindAutoScaler && r.space.canForecast); err != nil {
 		return Choice{}, nil, err
 	}
-	t, err := r.replay(ctx, of, c.best, r.history.length())
+	t, err := r.replay(ctx, of, c.best)
 	if err != nil {
 		return Choice{}, nil, err
 	}

@@ -41,6 +41,16 @@ func TestSearch(t *testing.T) {
 		assert.LessOrEqual(t, again.Earlier.MissingReplicaHours, r.Today.Earlier.MissingReplicaHours)
 	})
 
+	t.Run("ranks candidates by nearly the figures of a full replay", func(t *testing.T) {
+		w := onProfile(workload(noisy(withJob, 0.15), 7*day), cpuProfile)
+		w.AutoScaler.Spec.PollIntervalSeconds, w.KeepWindow = 30, true
+		best := search(t, w, tune.Options{}).AutoScaler
+		i := slices.IndexFunc(best.Candidates, func(c tune.Candidate) bool { return c.Settings.Equal(best.Settings) })
+		require.GreaterOrEqual(t, i, 0)
+		assert.InEpsilon(t, best.Earlier.ReplicaHours, best.Candidates[i].Earlier.ReplicaHours, 0.002)
+		assert.InEpsilon(t, best.Earlier.Shortage, best.Candidates[i].Earlier.Shortage, 0.02)
+	})
+
 	t.Run("chooses without seeing the later days, and says when they contradict the choice", func(t *testing.T) {
 		jumps := func(since time.Duration) float64 {
 			if since >= 7*day && since/time.Hour%2 == 1 {

@@ -13,7 +13,7 @@ import (
 
 // Autoscaler decides how many replicas there are.
 type Autoscaler interface {
-	// Interval is the time between two decisions.
+	// Interval is the time between two decisions. It is read after each decision.
 	Interval() time.Duration
 	// Decide is called once in that time. Its count is written.
 	Decide(at time.Time, current, ready int32, load []Load) (Decision, error)
