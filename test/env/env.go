@@ -74,8 +74,8 @@ func Operator() Option { return func(s *settings) { s.webhooks, s.operator = tru
 // Guard installs the operator's admission policies.
 func Guard() Option { return func(s *settings) { s.guard = true } }
 
-// Controllers runs the controllers of Deployments, ReplicaSets, HPAs and namespaces, and
-// the garbage collector.
+// Controllers runs the controllers of Deployments, ReplicaSets, StatefulSets, HPAs and namespaces,
+// and the garbage collector.
 func Controllers() Option { return func(s *settings) { s.controllers = true } }
 
 // Nodes adds nodes. Their pods become Ready after a delay; no container runs.

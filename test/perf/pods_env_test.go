@@ -149,7 +149,7 @@ func (b *podsBench) switchToHPAs() {
 
 	controller, err := process.Start(b.Context(), process.Spec{
 		Name: "hpa-controller", Path: b.controllers, Dir: b.TempDir(),
-		Args: []string{"--kubeconfig=" + b.env.Kubeconfig(), "--hpa-only", fmt.Sprint("--concurrent-horizontal-pod-autoscaler-syncs=", hpaWorkers)},
+		Args: []string{"--kubeconfig=" + b.env.Kubeconfig(), "--only=hpa", fmt.Sprint("--concurrent-horizontal-pod-autoscaler-syncs=", hpaWorkers)},
 	})
 	require.NoError(b, err)
 	b.Cleanup(func() { assert.NoError(b, controller.Stop()) })

@@ -21,7 +21,7 @@ import (
 // Tool is a program that can be built, named as its executable.
 type Tool string
 
-// The programs. Controllers are those of kube-controller-manager that Deployments need;
+// The programs. Controllers are those of kube-controller-manager that workloads need;
 // a real node needs KubeControllerManager and the tools up to CoreDNS. CertManager is its
 // controllers and its CA injector. PrometheusStatic runs in an image and discovers pods.
 const (

@@ -47,8 +47,8 @@ type Options struct {
 	// Binaries are the programs, at least those that Tools names; nil builds
 	// them, or finds them in the cache.
 	Binaries binaries.Set
-	// Controllers runs Kubernetes' controllers of Deployments, ReplicaSets, HPAs,
-	// namespaces and ServiceAccounts, and its garbage collector.
+	// Controllers runs Kubernetes' controllers of Deployments, ReplicaSets, StatefulSets,
+	// HPAs, namespaces and ServiceAccounts, and its garbage collector.
 	Controllers bool
 	// Nodes adds fake nodes and implies Controllers. Without nodes, pods stay Pending.
 	Nodes *Nodes

@@ -137,7 +137,7 @@ func (s *starter) auditFlags() ([]string, error) {
 	}, nil
 }
 
-// controllers run the controllers that Deployments need, each under its own account.
+// controllers run the controllers that workloads need, each under its own account.
 func (s *starter) controllers() (process.Spec, error) {
 	kubeconfig, err := s.controllersKubeconfig()
 	return process.Spec{

@@ -1,6 +1,6 @@
-// Command controllers runs the controllers of kube-controller-manager that Deployments
-// need: those of Deployments, ReplicaSets, HorizontalPodAutoscalers, namespaces and
-// ServiceAccounts, and the garbage collector. All have their default settings, but no
+// Command controllers runs the controllers of kube-controller-manager that workloads
+// need: those of Deployments, ReplicaSets, StatefulSets, HorizontalPodAutoscalers, namespaces
+// and ServiceAccounts, and the garbage collector. All have their default settings, but no
 // limit on their request rate. It compiles in a fraction of the time of kube-controller-manager.
 package main
 
@@ -35,6 +35,7 @@ import (
 	"k8s.io/kubernetes/pkg/controller/podautoscaler/metrics"
 	"k8s.io/kubernetes/pkg/controller/replicaset"
 	"k8s.io/kubernetes/pkg/controller/serviceaccount"
+	"k8s.io/kubernetes/pkg/controller/statefulset"
 	resourcemetrics "k8s.io/metrics/pkg/client/clientset/versioned/typed/metrics/v1beta1"
 	"k8s.io/metrics/pkg/client/custom_metrics"
 	"k8s.io/metrics/pkg/client/external_metrics"
@@ -51,7 +52,7 @@ const (
 
 type options struct {
 	kubeconfig string
-	hpaOnly    bool
+	only       string
 	hpaWorkers int
 }
 
@@ -60,7 +61,7 @@ func main() {
 	os.Args[0] = "kube-controller-manager"
 	var o options
 	flag.StringVar(&o.kubeconfig, "kubeconfig", "", "the kubeconfig of a user with the rights of kube-controller-manager")
-	flag.BoolVar(&o.hpaOnly, "hpa-only", false, "run only the HPA controller")
+	flag.StringVar(&o.only, "only", "", "run only one controller: hpa or statefulset")
 	flag.IntVar(&o.hpaWorkers, "concurrent-horizontal-pod-autoscaler-syncs", workers, "the number of HPAs that are evaluated concurrently")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -105,9 +106,13 @@ func run(ctx context.Context, o options) error {
 		mapper:           restmapper.NewDeferredDiscoveryRESTMapper(memory.NewMemCacheClient(client.Discovery())),
 		informersStarted: make(chan struct{}),
 	}
-	starts := []func(context.Context) error{c.autoscalers}
-	if !o.hpaOnly {
-		starts = append(starts, c.deployments, c.replicaSets, c.namespaces, c.serviceAccounts, c.garbage)
+	starts, known := map[string][]func(context.Context) error{
+		"":            {c.autoscalers, c.deployments, c.replicaSets, c.statefulSets, c.namespaces, c.serviceAccounts, c.garbage},
+		"hpa":         {c.autoscalers},
+		"statefulset": {c.statefulSets},
+	}[o.only]
+	if !known {
+		return fmt.Errorf("--only is %q, but must be hpa or statefulset", o.only)
 	}
 	for _, start := range starts {
 		if err := start(ctx); err != nil {
@@ -141,6 +146,17 @@ func (c *controllers) replicaSets(ctx context.Context) error {
 		return err
 	}
 	controller := replicaset.NewReplicaSetController(ctx, c.informers.Apps().V1().ReplicaSets(), c.informers.Core().V1().Pods(), client, replicaset.BurstReplicas)
+	go controller.Run(ctx, workers)
+	return nil
+}
+
+func (c *controllers) statefulSets(ctx context.Context) error {
+	client, err := c.clients.Client("statefulset-controller")
+	if err != nil {
+		return err
+	}
+	core, apps := c.informers.Core().V1(), c.informers.Apps().V1()
+	controller := statefulset.NewStatefulSetController(ctx, core.Pods(), apps.StatefulSets(), core.PersistentVolumeClaims(), apps.ControllerRevisions(), client)
 	go controller.Run(ctx, workers)
 	return nil
 }
