@@ -19,6 +19,9 @@ const (
 // AllNamespaces in allowedNamespaces allows every namespace.
 const AllNamespaces NamespaceName = "*"
 
+// AllKinds in targetKinds allows every kind of workload.
+const AllKinds KindName = "*"
+
 // MetricProfile is an administrator's definition of a metric: the Prometheus endpoint, the query,
 // what its result means, and the namespaces that may use it.
 //
@@ -66,16 +69,16 @@ const (
 	SemanticsBacklog MetricSemantics = "Backlog"
 )
 
-// SeriesMode determines how the series in a result map to Deployments.
+// SeriesMode determines how the series in a result map to workloads.
 //
 // +kubebuilder:validation:Enum=Single;PerTarget
 type SeriesMode string
 
 // Series modes.
 const (
-	// SeriesSingle sends one query for each Deployment, which returns one series.
+	// SeriesSingle sends one query for each workload, which returns one series.
 	SeriesSingle SeriesMode = "Single"
-	// SeriesPerTarget sends one query for all Deployments, which returns a series for each.
+	// SeriesPerTarget sends one query for all workloads, which returns a series for each.
 	SeriesPerTarget SeriesMode = "PerTarget"
 )
 
@@ -99,14 +102,14 @@ const (
 // +kubebuilder:validation:Pattern=`^[a-zA-Z_][a-zA-Z0-9_]*$`
 type LabelName string
 
-// SeriesLabels are the labels that identify the Deployment of a series.
+// SeriesLabels are the labels that identify the workload of a series.
 //
 // +kubebuilder:validation:XValidation:rule="(has(self.__namespace__) ? self.__namespace__ : 'namespace') != (has(self.target) ? self.target : 'deployment')",message="namespace and target must be different labels"
 type SeriesLabels struct {
 	// namespace is the label that holds the namespace. Defaults to "namespace".
 	// +optional
 	Namespace LabelName `json:"namespace,omitempty"`
-	// target is the label that holds the name of the Deployment. Defaults to "deployment".
+	// target is the label that holds the name of the workload. Defaults to "deployment".
 	// +optional
 	Target LabelName `json:"target,omitempty"`
 }
@@ -174,7 +177,7 @@ type Freshness struct {
 	MinHealthyShare string `json:"minHealthyShare,omitempty"`
 }
 
-// PerPodQuery measures the load of each pod. The operator joins the result with the Deployment's
+// PerPodQuery measures the load of each pod. The operator joins the result with the workload's
 // pods, so it knows immediately which pods are starting or terminating, and what they request.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.relativeToRequest) || !self.relativeToRequest || has(self.resource)",message="relativeToRequest needs the resource whose request it is relative to: cpu or memory",fieldPath=".resource"
@@ -210,6 +213,12 @@ type PerPodQuery struct {
 // +kubebuilder:validation:Pattern=`^(\*|[a-z0-9]([-a-z0-9]*[a-z0-9])?)$`
 type NamespaceName string
 
+// KindName is the kind of a workload without its API group, for example StatefulSet, or "*" for all.
+//
+// +kubebuilder:validation:MaxLength=63
+// +kubebuilder:validation:Pattern=`^(\*|[A-Z][A-Za-z0-9]*)$`
+type KindName string
+
 // MetricProfileSpec is the definition of a metric.
 //
 // +kubebuilder:validation:XValidation:rule="(self.semantics == 'Backlog') == has(self.arrivalRateQuery)",message="arrivalRateQuery is needed for semantics Backlog, and only there",fieldPath=".arrivalRateQuery"
@@ -226,9 +235,9 @@ type MetricProfileSpec struct {
 	Endpoint string `json:"endpoint"`
 
 	// query is a PromQL expression that returns one number. $namespace and $target are replaced with
-	// the AutoScaler's namespace and Deployment, and $name with the parameter of that name. Each is
-	// inserted as a quoted string, so write namespace=$namespace without quotes. If series is
-	// PerTarget, the query has no placeholders and returns one number for each Deployment.
+	// the AutoScaler's namespace and the name of its workload, and $name with the parameter of that
+	// name. Each is inserted as a quoted string, so write namespace=$namespace without quotes. If series
+	// is PerTarget, the query has no placeholders and returns one number for each workload.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=4096
 	// +required
@@ -259,12 +268,12 @@ type MetricProfileSpec struct {
 	// +optional
 	ClearanceSeconds int32 `json:"clearanceSeconds,omitempty"`
 
-	// series is Single for one query per Deployment, or PerTarget for one query that returns a series
-	// for each Deployment. Defaults to Single.
+	// series is Single for one query per workload, or PerTarget for one query that returns a series
+	// for each workload. Defaults to Single.
 	// +optional
 	Series SeriesMode `json:"series,omitempty"`
 
-	// seriesLabels are the labels that identify the Deployment of a series. They are allowed only if
+	// seriesLabels are the labels that identify the workload of a series. They are allowed only if
 	// series is PerTarget.
 	// +optional
 	SeriesLabels *SeriesLabels `json:"seriesLabels,omitempty"`
@@ -294,6 +303,16 @@ type MetricProfileSpec struct {
 	// +required
 	AllowedNamespaces []NamespaceName `json:"allowedNamespaces"`
 
+	// targetKinds lists the kinds of workloads that may use this profile, for example StatefulSet. "*"
+	// allows all kinds. If it is set, $target_kind in a query is replaced with the workload's kind. By
+	// default, a profile that uses $target or series PerTarget is for Deployments only, and any other
+	// profile is for all kinds.
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=64
+	// +listType=set
+	// +optional
+	TargetKinds []KindName `json:"targetKinds,omitempty"`
+
 	// maxRangeSeconds limits how far back the query may look, counting ranges, offsets and subqueries
 	// together, 1 to 2592000 (30 days).
 	// +kubebuilder:validation:Minimum=1
@@ -314,7 +333,7 @@ type MetricProfileSpec struct {
 	// +optional
 	TimeoutSeconds int32 `json:"timeoutSeconds,omitempty"`
 
-	// maxSeries limits how many series of a result are kept, 1 to 100000. The series of Deployments
+	// maxSeries limits how many series of a result are kept, 1 to 100000. The series of workloads
 	// that have an AutoScaler are always kept. It applies only if series is PerTarget. Defaults to
 	// 10000.
 	// +kubebuilder:validation:Minimum=1

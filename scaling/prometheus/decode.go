@@ -42,7 +42,7 @@ type result struct {
 	pods *podResult
 }
 
-// target is the Deployment that a series is for, empty in a result for one target.
+// target is the workload that a series is for, empty in a result for one target.
 type target struct{ namespace, name string }
 
 func (t target) String() string {

@@ -1,4 +1,4 @@
-// Package prometheus queries Prometheus-compatible servers for the load of Deployments.
+// Package prometheus queries Prometheus-compatible servers for the load of workloads.
 //
 // A [MetricQuery] is what one metric of one AutoScaler needs: the load, for a backlog also its
 // arrival rate, and whether the source of both is fresh. A [Sampler] sends all of them together, once
@@ -7,7 +7,7 @@
 //	sampler.go   this source for package sampler, which decides when queries are sent
 //	request.go   the request to Prometheus; decode.go its response, failure.go its errors
 //	evaluate.go  from a response to a sample: Valid, ScaleUpOnly or Invalid; pods.go for one per pod
-//	range.go     range queries, for the kubectl plugin; narrow.go makes those for one Deployment cheap
+//	range.go     range queries, for the kubectl plugin; narrow.go makes those for one workload cheap
 //	promql.go    validation of a MetricProfile's queries; template.go their placeholders
 //
 // Missing data is never a load of 0. A load that may be higher is ScaleUpOnly: it never removes

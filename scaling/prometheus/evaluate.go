@@ -96,12 +96,12 @@ func (m *MetricQuery) selectPoint(r *result, emptyIsZero bool) (p point, problem
 		problem = r.sample(scaling.Invalid, ReasonNoData, "the query matched no series; %s. "+
 			"Only if they are right and the series disappears without load, set the profile's onEmpty to Zero", checkLabels)
 	case !found:
-		problem = r.sample(scaling.Invalid, ReasonNoData, "the query returned no series whose labels %s and %s name this Deployment; %s",
+		problem = r.sample(scaling.Invalid, ReasonNoData, "the query returned no series whose labels %s and %s name this workload; %s",
 			m.Series.Namespace, m.Series.Target, checkLabels)
 	case p.kind == duplicate && single:
 		problem = r.sample(scaling.Invalid, ReasonMultipleSeries, "the query returned %d series; aggregate them into one, for example with sum()", r.count)
 	case p.kind == duplicate:
-		problem = r.sample(scaling.Invalid, ReasonDuplicateSeries, "the query returned several series for this Deployment; aggregate them into one, for example with sum by (%s, %s)",
+		problem = r.sample(scaling.Invalid, ReasonDuplicateSeries, "the query returned several series for this workload; aggregate them into one, for example with sum by (%s, %s)",
 			m.Series.Namespace, m.Series.Target)
 	case p.kind == histogram:
 		problem = r.sample(scaling.Invalid, ReasonHistogramSample, "the query returned a native histogram; reduce it to a number, for example with histogram_count()")

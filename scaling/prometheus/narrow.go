@@ -15,9 +15,9 @@ const (
 )
 
 // NarrowToPods replaces each matcher such as pod!="<others>" in a rendered query by one for the names
-// that a Deployment's pods can have. A query that finds the pods by a join reads the series of the
-// whole namespace, which is too costly over a range of days.
-func NarrowToPods(query, deployment string) string {
-	prefix := clip(deployment+"-", maxGeneratedPrefix)
+// that controllers give to a workload's pods. A query that finds the pods by a join reads the series
+// of the whole namespace, which is too costly over a range of days.
+func NarrowToPods(query, workload string) string {
+	prefix := clip(workload+"-", maxGeneratedPrefix)
 	return strings.ReplaceAll(query, otherPods, "=~"+strconv.Quote(regexp.QuoteMeta(prefix)+".*"))
 }

@@ -12,6 +12,7 @@ func TestNarrowToPods(t *testing.T) {
 	long := strings.Repeat("a", 70)
 	for name, c := range map[string]struct{ deployment, own, other string }{
 		"selects the pods of the Deployment":     {"web", "web-7d9f8b6c5d-x2x4z", "webhook-7d9f8b6c5d-x2x4z"},
+		"selects the pods of a StatefulSet":      {"web", "web-0", "webhook-0"},
 		"takes a dot in the name literally":      {"web.v2", "web.v2-7d9f8b6c5d-x2x4z", "web-v2-7d9f8b6c5d-x2x4z"},
 		"selects pods whose names have been cut": {long, long[:58] + "x2x4z", "a-7d9f8b6c5d-x2x4z"},
 	} {

@@ -49,7 +49,7 @@ type Query struct {
 	PodWindow time.Duration
 }
 
-// SeriesLabels are the names of the labels with a target's namespace and Deployment.
+// SeriesLabels are the names of the labels with a target's namespace and name.
 type SeriesLabels struct {
 	Namespace, Target string
 }

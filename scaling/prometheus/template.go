@@ -17,7 +17,7 @@ const MaxTemplateBytes = 4096
 
 // Vars are the values of a template's placeholders.
 type Vars struct {
-	// Namespace replaces $namespace, and Target, the name of the Deployment, $target.
+	// Namespace replaces $namespace, and Target, the name of the workload, $target.
 	Namespace, Target string
 	// Parameters replace the placeholders of their names. Those called namespace or target
 	// are ignored.

@@ -19,14 +19,18 @@ type ParameterError struct{ Errs field.ErrorList }
 func (e *ParameterError) Error() string { return e.Errs.ToAggregate().Error() }
 
 // CheckParameters compares the parameters of metric i of an AutoScaler with the ones that its
-// profile declares.
+// profile declares, and the kind of its workload with the ones that the profile supports.
 func CheckParameters(a *v1alpha1.AutoScaler, i int, p *v1alpha1.MetricProfile) field.ErrorList {
-	given := a.Spec.Metrics[i].Parameters
-	path := field.NewPath("spec", "metrics").Index(i).Child("parameters")
+	metricPath := field.NewPath("spec", "metrics").Index(i)
+	if problem := kindProblem(p, targetKind(a)); problem != "" {
+		return field.ErrorList{field.Forbidden(metricPath.Child("metricProfileRef"), problem)}
+	}
+	given, path := a.Spec.Metrics[i].Parameters, metricPath.Child("parameters")
+	parameters := ownParameters(&p.Spec)
 	var errs field.ErrorList
-	names := make([]string, len(p.Spec.Parameters))
+	names := make([]string, len(parameters))
 	for j := range names {
-		names[j] = p.Spec.Parameters[j].Name
+		names[j] = parameters[j].Name
 	}
 	for _, name := range slices.Sorted(maps.Keys(given)) {
 		if !slices.Contains(names, name) {
@@ -34,7 +38,7 @@ func CheckParameters(a *v1alpha1.AutoScaler, i int, p *v1alpha1.MetricProfile) f
 		}
 	}
 	for j, name := range names {
-		declared := &p.Spec.Parameters[j]
+		declared := &parameters[j]
 		value, ok := given[name]
 		switch {
 		case ok && !allows(declared, value):

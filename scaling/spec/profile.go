@@ -22,7 +22,7 @@ func ValidateMetricProfile(p *v1alpha1.MetricProfile) field.ErrorList {
 	path, s := field.NewPath("spec"), &p.Spec
 	if s.Series == v1alpha1.SeriesPerTarget && s.RequireNamespaceMatcher {
 		errs = append(errs, field.Invalid(path.Child("requireNamespaceMatcher"), true,
-			"a query of series PerTarget is for all namespaces and can have no namespace=$namespace; leave this out: an AutoScaler gets only the series of its own namespace and Deployment"))
+			"a query of series PerTarget is for all namespaces and can have no namespace=$namespace; leave this out: an AutoScaler gets only the series of its own namespace and workload"))
 	}
 	if s.Series != v1alpha1.SeriesPerTarget && s.MaxSeries != 0 {
 		errs = append(errs, field.Forbidden(path.Child("maxSeries"), "is for series PerTarget; leave it out: any other result has one series"))
@@ -30,23 +30,20 @@ func ValidateMetricProfile(p *v1alpha1.MetricProfile) field.ErrorList {
 	for i := range s.Parameters {
 		errs = append(errs, patternErrors(path.Child("parameters").Index(i), &s.Parameters[i])...)
 	}
+	errs = append(errs, kindParameterErrors(path.Child("parameters"), s)...)
 	limits := queryLimits(p)
 	found := queryErrors(path.Child("query"), s.Query, limits)
-	queries := s.Query
 	if s.ArrivalRateQuery != "" {
 		found = append(found, queryErrors(path.Child("arrivalRateQuery"), s.ArrivalRateQuery, limits)...)
-		queries += "\n" + s.ArrivalRateQuery
 	}
 	if s.Freshness != nil {
 		found = append(found, queryErrors(path.Child("freshness", "query"), s.Freshness.Query, limits)...)
-		queries += "\n" + s.Freshness.Query
 	}
 	if s.PerPod != nil {
 		limits.PodLabel = podLabel(s.PerPod)
 		found = append(found, queryErrors(path.Child("perPod", "query"), s.PerPod.Query, limits)...)
-		queries += "\n" + s.PerPod.Query
 	}
-	placeholders := placeholder.FindAllString(queries, -1)
+	placeholders := placeholdersOf(s)
 	for i := range s.Parameters {
 		// A misspelled placeholder is an error of the query.
 		if name := s.Parameters[i].Name; len(found) == 0 && !slices.Contains(placeholders, "$"+name) {
@@ -57,6 +54,18 @@ func ValidateMetricProfile(p *v1alpha1.MetricProfile) field.ErrorList {
 }
 
 var placeholder = regexp.MustCompile(`\$\w+`)
+
+// placeholdersOf returns the placeholders in all queries of a profile, each with its dollar sign.
+func placeholdersOf(s *v1alpha1.MetricProfileSpec) []string {
+	queries := s.Query + "\n" + s.ArrivalRateQuery
+	if s.Freshness != nil {
+		queries += "\n" + s.Freshness.Query
+	}
+	if s.PerPod != nil {
+		queries += "\n" + s.PerPod.Query
+	}
+	return placeholder.FindAllString(queries, -1)
+}
 
 func patternErrors(path *field.Path, p *v1alpha1.ProfileParameter) field.ErrorList {
 	if p.Pattern == "" {
@@ -82,8 +91,11 @@ func queryLimits(p *v1alpha1.MetricProfile) prometheus.QueryLimits {
 	} else {
 		limits.RequireNamespaceMatcher = p.Spec.RequireNamespaceMatcher
 	}
-	for i := range p.Spec.Parameters {
-		limits.Parameters = append(limits.Parameters, p.Spec.Parameters[i].Name)
+	for _, parameter := range ownParameters(&p.Spec) {
+		limits.Parameters = append(limits.Parameters, parameter.Name)
+	}
+	if setsKind(&p.Spec) {
+		limits.Parameters = append(limits.Parameters, kindPlaceholder)
 	}
 	return limits
 }
@@ -91,6 +103,9 @@ func queryLimits(p *v1alpha1.MetricProfile) prometheus.QueryLimits {
 func queryErrors(path *field.Path, query string, limits prometheus.QueryLimits) field.ErrorList {
 	var errs field.ErrorList
 	for _, err := range prometheus.CheckQuery(query, limits) {
+		if !slices.Contains(limits.Parameters, kindPlaceholder) && slices.Contains(placeholder.FindAllString(query, -1), "$"+kindPlaceholder) {
+			err = fmt.Errorf("%w; to use $%s, set targetKinds", err, kindPlaceholder)
+		}
 		// field.Invalid would repeat the whole query for every error.
 		errs = append(errs, &field.Error{Type: field.ErrorTypeInvalid, Field: path.String(), BadValue: field.OmitValueType{}, Detail: err.Error()})
 	}

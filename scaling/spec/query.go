@@ -37,6 +37,9 @@ func MetricQuery(a *v1alpha1.AutoScaler, i int, profile *v1alpha1.MetricProfile)
 		MaxAge:      seconds(cmp.Or(m.MaxAgeSeconds, v1alpha1.DefaultMaxAgeSeconds)),
 	}
 	vars := prometheus.Vars{Namespace: a.Namespace, Target: a.Spec.TargetRef.Name, Parameters: parameterValues(m, profile)}
+	if setsKind(s) {
+		vars.Parameters[kindPlaceholder] = string(targetKind(a))
+	}
 	if s.Series == v1alpha1.SeriesPerTarget {
 		// All AutoScalers of the profile share one query.
 		vars, q.Tenant, q.Series = prometheus.Vars{}, "", seriesLabels(s)

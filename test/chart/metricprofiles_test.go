@@ -17,6 +17,7 @@ import (
 	"example.com/platform/autoscale-operator/charts"
 	"example.com/platform/autoscale-operator/scaling/prometheus"
 	"example.com/platform/autoscale-operator/scaling/spec"
+	"example.com/platform/autoscale-operator/test/builders"
 	"example.com/platform/autoscale-operator/test/env/chart"
 )
 
@@ -40,7 +41,15 @@ func metricProfiles(t *testing.T, values map[string]any) map[string]*v1alpha1.Me
 	return found
 }
 
-var exampleVars = prometheus.Vars{Namespace: "production", Target: "web", Parameters: map[string]string{"metric": "http_requests_total"}}
+// renderFor renders a query of the chart for the workload "web" of a kind.
+func renderFor(t *testing.T, kind, template string) string {
+	t.Helper()
+	query, err := prometheus.Render(template, prometheus.Vars{
+		Namespace: "production", Target: "web", Parameters: map[string]string{"metric": "http_requests_total", "target_kind": kind},
+	})
+	require.NoError(t, err)
+	return query
+}
 
 func TestMetricProfiles(t *testing.T) {
 	t.Run("are valid and use the first endpoint", func(t *testing.T) {
@@ -58,6 +67,19 @@ func TestMetricProfiles(t *testing.T) {
 		require.Len(t, embedded, len(rendered))
 		for _, p := range embedded {
 			assert.Equal(t, rendered[p.Name].Spec, p.Spec, p.Name)
+		}
+	})
+	t.Run("give a Deployment the same queries once an older CRD has dropped the newer fields", func(t *testing.T) {
+		for name, p := range metricProfiles(t, chart.Set(withProfiles)) {
+			a := builders.MakeAutoScaler("production", "web").Metric("load", name, "60").Obj()
+			want, err := spec.MetricQuery(a, 0, p)
+			require.NoError(t, err)
+
+			p.Spec.TargetKinds, p.Spec.PerPod = nil, nil
+			assert.Empty(t, spec.ValidateMetricProfile(p), name)
+			got, err := spec.MetricQuery(a, 0, p)
+			require.NoError(t, err)
+			assert.Equal(t, want, got, name)
 		}
 	})
 	t.Run("measure pods with one query per namespace and without kube-state-metrics", func(t *testing.T) {
@@ -92,9 +114,7 @@ func TestMetricProfiles(t *testing.T) {
 // equalityMatchers returns the labels that each selector of a query requires.
 func equalityMatchers(t *testing.T, template string) []map[string]string {
 	t.Helper()
-	query, err := prometheus.Render(template, exampleVars)
-	require.NoError(t, err)
-	expr, err := parser.NewParser(parser.Options{}).ParseExpr(query)
+	expr, err := parser.NewParser(parser.Options{}).ParseExpr(renderFor(t, "Deployment", template))
 	require.NoError(t, err)
 	var selectors []map[string]string
 	for _, matchers := range parser.ExtractSelectors(expr) {

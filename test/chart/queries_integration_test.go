@@ -17,7 +17,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"example.com/platform/autoscale-operator/scaling/prometheus"
 	"example.com/platform/autoscale-operator/test/env/binaries"
 	"example.com/platform/autoscale-operator/test/env/chart"
 )
@@ -30,8 +29,10 @@ const (
 
 // pod describes a pod with two containers.
 type pod struct {
-	name, namespace, deployment string
-	// revision is the ReplicaSet's name suffix.
+	name, namespace, workload string
+	// kind is the workload's. It defaults to Deployment.
+	kind string
+	// revision is the ReplicaSet's name suffix. Without it, the workload owns the pod directly.
 	revision string
 	// cores, megabytes and requests (per second) are the load of its first container; the
 	// second one uses a tenth.
@@ -76,15 +77,12 @@ func (p *pod) values(first, step float64) string {
 func (p *pod) series() []series {
 	labels := fmt.Sprintf(`namespace=%q, pod=%q`, p.namespace, p.name)
 	state := labels + `, uid="1", job="kube-state-metrics", instance="10.0.0.9:8080", endpoint="http"`
-	replicaSet := p.deployment + "-" + p.revision
 	bit := map[bool]float64{true: 1}
 	ready := p.constant(bit[!p.unready])
 	if p.failedAt > 0 {
 		ready = fmt.Sprintf("_x%d 1x%d 0x%d", p.from, p.failedAt-p.from-1, scrapes-p.failedAt)
 	}
 	all := []series{
-		{`kube_pod_owner{owner_kind="ReplicaSet", owner_is_controller="true", owner_name="` + replicaSet + `", ` + state + `}`, p.constant(1)},
-		{`kube_replicaset_owner{owner_kind="Deployment", owner_name="` + p.deployment + `", replicaset="` + replicaSet + `", namespace="` + p.namespace + `", instance="10.0.0.9:8080"}`, "1x20"},
 		{`kube_pod_status_phase{phase="Running", ` + state + `}`, p.constant(1)},
 		{`kube_pod_status_phase{phase="Pending", ` + state + `}`, p.constant(0)},
 		{`kube_pod_status_ready{condition="true", ` + state + `}`, ready},
@@ -97,6 +95,7 @@ func (p *pod) series() []series {
 		{`kube_pod_init_container_info{container="migrate", ` + state + `}`, p.constant(1)},
 		{`kube_pod_init_container_resource_requests{container="migrate", resource="cpu", unit="core", ` + state + `}`, p.constant(8)},
 	}
+	all = append(all, p.owners(state)...)
 	for container, share := range map[string]float64{"app": 1, "proxy": 0.1, "POD": 0.01, "": 1.11} {
 		in := labels + `, container="` + container + `"`
 		if !p.unscraped {
@@ -126,6 +125,22 @@ func (p *pod) series() []series {
 	return all
 }
 
+// owners returns the series that lead from the pod to its workload. state has the pod's labels.
+func (p *pod) owners(state string) []series {
+	owner := func(kind, name string) string {
+		return fmt.Sprintf(`owner_kind=%q, owner_name=%q, owner_is_controller="true"`, kind, name)
+	}
+	workload := owner(cmp.Or(p.kind, "Deployment"), p.workload)
+	if p.revision == "" {
+		return []series{{`kube_pod_owner{` + workload + `, ` + state + `}`, p.constant(1)}}
+	}
+	replicaSet := p.workload + "-" + p.revision
+	return []series{
+		{`kube_pod_owner{` + owner("ReplicaSet", replicaSet) + `, ` + state + `}`, p.constant(1)},
+		{`kube_replicaset_owner{` + workload + `, replicaset="` + replicaSet + `", namespace="` + p.namespace + `", instance="10.0.0.9:8080"}`, "1x20"},
+	}
+}
+
 // withDuplicates adds the series of a second kube-state-metrics, a second Service for the kubelets, a
 // second one for the pods, and a second Prometheus.
 func withDuplicates(all []series) []series {
@@ -143,7 +158,7 @@ func withDuplicates(all []series) []series {
 
 func TestTheQueriesOfTheMetricProfilesOnRealSeries(t *testing.T) {
 	web := func(name string, change func(*pod)) pod {
-		p := pod{name: name, namespace: "production", deployment: "web", revision: "7d9c", cores: 0.6, megabytes: 500, requests: 40}
+		p := pod{name: name, namespace: "production", workload: "web", revision: "7d9c", cores: 0.6, megabytes: 500, requests: 40}
 		change(&p)
 		return p
 	}
@@ -160,7 +175,7 @@ func TestTheQueriesOfTheMetricProfilesOnRealSeries(t *testing.T) {
 		},
 		"beside others of the same names": {
 			[]pod{
-				web("a", unchanged), web("other", func(p *pod) { p.deployment = "web-api" }), web("another", func(p *pod) { p.deployment = "we" }),
+				web("a", unchanged), web("other", func(p *pod) { p.workload = "web-api" }), web("another", func(p *pod) { p.workload = "we" }),
 				web("a", func(p *pod) { p.namespace = "staging"; p.cores = 5 }), web("b", func(p *pod) { p.namespace = "staging" }),
 			},
 			map[string]float64{"cpu": 60, "cpu-cores": 0.66, "memory": 50, "memory-bytes": 0.55e9, "http-requests": 40},
@@ -197,7 +212,7 @@ func TestTheQueriesOfTheMetricProfilesOnRealSeries(t *testing.T) {
 			map[string]float64{"cpu": 66, "memory": 55},
 		},
 		"alongside a Deployment that has no requests": {
-			[]pod{web("a", unchanged), web("b", func(p *pod) { p.deployment, p.unrequested = "batch", true })},
+			[]pod{web("a", unchanged), web("b", func(p *pod) { p.workload, p.unrequested = "batch", true })},
 			map[string]float64{"cpu": 60, "memory": 50},
 		},
 		"without requests": {
@@ -210,8 +225,35 @@ func TestTheQueriesOfTheMetricProfilesOnRealSeries(t *testing.T) {
 			for i := range tc.pods {
 				all = append(all, tc.pods[i].series()...)
 			}
-			evaluate(t, all, tc.want)
-			t.Run("with each series twice", func(t *testing.T) { evaluate(t, withDuplicates(all), tc.want) })
+			evaluate(t, "Deployment", all, tc.want)
+			t.Run("with each series twice", func(t *testing.T) { evaluate(t, "Deployment", withDuplicates(all), tc.want) })
+		})
+	}
+}
+
+func TestQueriesPerKind(t *testing.T) {
+	var all []series
+	for _, p := range []pod{
+		{name: "web-7d9c-a", revision: "7d9c", cores: 0.1, megabytes: 100, requests: 10},
+		{name: "web-5f6b-a", kind: "Rollout", revision: "5f6b", cores: 0.2, megabytes: 200, requests: 20},
+		{name: "web-0", kind: "StatefulSet", cores: 0.4, megabytes: 400, requests: 40},
+		{name: "web-1", kind: "StatefulSet", unscraped: true},
+		{name: "web-x2x4z", kind: "CloneSet", cores: 0.8, megabytes: 800, requests: 80},
+		{name: "web-db-0", kind: "StatefulSet", workload: "web-db", cores: 5, megabytes: 5000, requests: 500},
+		{name: "web-2", kind: "StatefulSet", namespace: "staging", cores: 5, megabytes: 5000, requests: 500},
+	} {
+		p.namespace, p.workload = cmp.Or(p.namespace, "production"), cmp.Or(p.workload, "web")
+		all = append(all, p.series()...)
+	}
+	for kind, want := range map[string]struct{ percent, health float64 }{
+		"Deployment": {10, 1}, "Rollout": {20, 1}, "StatefulSet": {40, 0.5}, "CloneSet": {80, 1}, "Cache": {none, none},
+	} {
+		t.Run("a "+kind+" is not mixed up with other workloads of its name", func(t *testing.T) {
+			evaluate(t, kind, withDuplicates(all), map[string]float64{
+				"cpu": want.percent, "memory": want.percent, "http-requests": want.percent,
+				"cpu-cores": want.percent * 11 / 1000, "memory-bytes": want.percent * 11e6,
+				"cpu health": want.health, "memory health": want.health, "http-requests health": want.health,
+			})
 		})
 	}
 }
@@ -230,7 +272,7 @@ func cadvisor(container, id string, cores, megabytes float64, from, to int, end 
 }
 
 func TestPerPodQueries(t *testing.T) {
-	web := pod{name: "a", namespace: "production", deployment: "web", revision: "7d9c", cores: 0.6, megabytes: 500, requests: 40}
+	web := pod{name: "a", namespace: "production", workload: "web", revision: "7d9c", cores: 0.6, megabytes: 500, requests: 40}
 	staging, ended := web, web
 	staging.namespace, staging.name = "staging", "b"
 	ended.to = scrapes - 1
@@ -258,7 +300,7 @@ func TestPerPodQueries(t *testing.T) {
 			for profile, want := range map[string]float64{
 				"cpu": tc.cores, "cpu-cores": tc.cores, "memory": tc.bytes, "memory-bytes": tc.bytes, "http-requests": tc.perSec,
 			} {
-				tests = append(tests, expect(t, profiles[profile].Spec.PerPod.Query, `{pod="a"}`, want))
+				tests = append(tests, expect(renderFor(t, "Deployment", profiles[profile].Spec.PerPod.Query), `{pod="a"}`, want))
 			}
 			promtool(t, tc.series, tests)
 			t.Run("with each series twice", func(t *testing.T) { promtool(t, withDuplicates(tc.series), tests) })
@@ -282,10 +324,7 @@ type sample struct {
 }
 
 // expect returns a test for a result with one series, or with none.
-func expect(t *testing.T, template, labels string, value float64) exprTest {
-	t.Helper()
-	expr, err := prometheus.Render(template, exampleVars)
-	require.NoError(t, err)
+func expect(expr, labels string, value float64) exprTest {
 	test := exprTest{Expr: "round(" + expr + ", 0.001)", EvalTime: "10m"}
 	if !math.IsNaN(value) {
 		test.Samples = []sample{{labels, value}}
@@ -294,7 +333,7 @@ func expect(t *testing.T, template, labels string, value float64) exprTest {
 }
 
 // evaluate checks the results of the totals and the freshness queries.
-func evaluate(t *testing.T, all []series, want map[string]float64) {
+func evaluate(t *testing.T, kind string, all []series, want map[string]float64) {
 	t.Helper()
 	profiles := metricProfiles(t, chart.Set(withProfiles))
 	var tests []exprTest
@@ -304,7 +343,7 @@ func evaluate(t *testing.T, all []series, want map[string]float64) {
 		if health {
 			template = profiles[profile].Spec.Freshness.Query
 		}
-		tests = append(tests, expect(t, template, "{}", value))
+		tests = append(tests, expect(renderFor(t, kind, template), "{}", value))
 	}
 	promtool(t, all, tests)
 }

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"maps"
 	"math"
+	"regexp"
 	"slices"
 	"testing"
 	"time"
@@ -26,6 +27,9 @@ import (
 )
 
 var deployments = flag.Int("deployments", 5, "Deployments with 10 pods each in the namespace of TestNamespaceCost")
+
+// directOwners matches the branch of the chart's queries that finds the pods of a StatefulSet.
+var directOwners = regexp.MustCompile(`or kube_pod_owner\{.*\}`)
 
 const (
 	podsPerDeployment = 10
@@ -78,6 +82,13 @@ func TestNamespaceCost(t *testing.T) {
 		return spec.PastLoadQuery(a, cpu, total, now)[0]
 	}
 	_, alone := measure("alone", 1, history)
+	_, withoutDirectOwners := measure("alone", 1, func(a *v1alpha1.AutoScaler) prometheus.MetricQuery {
+		q := history(a)
+		require.Regexp(t, directOwners, q.Load)
+		q.Load = directOwners.ReplaceAllString(q.Load, "")
+		return q
+	})
+	assert.InEpsilon(t, withoutDirectOwners.samples, alone.samples, 0.01, "a Deployment does not pay for other kinds")
 	began := time.Now()
 	samples, all = measure("crowded", *deployments, history)
 	t.Logf("history: %+v for an AutoScaler that is alone, %+v for %d, in %s", alone, all, *deployments, time.Since(began).Round(time.Second))

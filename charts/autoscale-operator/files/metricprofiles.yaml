@@ -12,7 +12,9 @@
 #
 # query is the total for the forecast and for replay, and freshness guards it.
 #   - pod!="<others>" excludes nothing. To read history, the operator replaces it with a matcher
-#     for the names of the Deployment's pods.
+#     for the names of the workload's pods.
+#   - A Deployment or a Rollout owns its pods through ReplicaSets, and a StatefulSet owns them
+#     directly. The branch for direct owners matches no series of a Deployment, so it reads none.
 #   - In a percentage, the requests are those of the containers and native sidecars that have
 #     one. kube-state-metrics does not export pod-level requests.
 #   - A starting pod's CPU counts once it has been Ready, or after five minutes, because an
@@ -20,7 +22,12 @@
 cpu:
   semantics: Total
   allowedNamespaces: ["*"]
+  targetKinds: ["*"]
   requireNamespaceMatcher: true
+  parameters:
+    # The operator sets $target_kind itself. This declaration is for older operators, which read
+    # these profiles during an upgrade and after a rollback.
+    - &targetKind {name: target_kind, values: [Deployment], default: Deployment}
   perPod:
     resource: cpu
     relativeToRequest: true
@@ -52,7 +59,8 @@ cpu:
       )
       and on (pod) (
         label_replace(kube_pod_owner{namespace=$namespace, pod!="<others>", owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
-        and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind="Deployment", owner_name=$target}
+        and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind=$target_kind, owner_name=$target}
+        or kube_pod_owner{namespace=$namespace, pod!="<others>", owner_kind=$target_kind, owner_name=$target}
       )
     )
   # The share of the running pods that have the metric. A new pod has a minute for its first
@@ -70,14 +78,17 @@ cpu:
         )
         and on (pod) (
           label_replace(kube_pod_owner{namespace=$namespace, owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
-          and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind="Deployment", owner_name=$target}
+          and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind=$target_kind, owner_name=$target}
+          or kube_pod_owner{namespace=$namespace, owner_kind=$target_kind, owner_name=$target}
         )
       )
 
 cpu-cores:
   semantics: Total
   allowedNamespaces: ["*"]
+  targetKinds: ["*"]
   requireNamespaceMatcher: true
+  parameters: [*targetKind]
   perPod:
     resource: cpu
     query: *cpuPerPod
@@ -90,7 +101,8 @@ cpu-cores:
       )
       and on (pod) (
         label_replace(kube_pod_owner{namespace=$namespace, pod!="<others>", owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
-        and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind="Deployment", owner_name=$target}
+        and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind=$target_kind, owner_name=$target}
+        or kube_pod_owner{namespace=$namespace, pod!="<others>", owner_kind=$target_kind, owner_name=$target}
       )
     )
   freshness: *cpuFreshness
@@ -98,7 +110,9 @@ cpu-cores:
 memory:
   semantics: Total
   allowedNamespaces: ["*"]
+  targetKinds: ["*"]
   requireNamespaceMatcher: true
+  parameters: [*targetKind]
   perPod:
     resource: memory
     relativeToRequest: true
@@ -123,7 +137,8 @@ memory:
       ))
       and on (pod) (
         label_replace(kube_pod_owner{namespace=$namespace, pod!="<others>", owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
-        and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind="Deployment", owner_name=$target}
+        and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind=$target_kind, owner_name=$target}
+        or kube_pod_owner{namespace=$namespace, pod!="<others>", owner_kind=$target_kind, owner_name=$target}
       )
     )
   freshness: &memoryFreshness
@@ -139,14 +154,17 @@ memory:
         )
         and on (pod) (
           label_replace(kube_pod_owner{namespace=$namespace, owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
-          and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind="Deployment", owner_name=$target}
+          and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind=$target_kind, owner_name=$target}
+          or kube_pod_owner{namespace=$namespace, owner_kind=$target_kind, owner_name=$target}
         )
       )
 
 memory-bytes:
   semantics: Total
   allowedNamespaces: ["*"]
+  targetKinds: ["*"]
   requireNamespaceMatcher: true
+  parameters: [*targetKind]
   perPod:
     resource: memory
     query: *memoryPerPod
@@ -155,7 +173,8 @@ memory-bytes:
       max by (pod, container) (container_memory_working_set_bytes{namespace=$namespace, pod!="<others>", container!="", container!="POD"})
       and on (pod) (
         label_replace(kube_pod_owner{namespace=$namespace, pod!="<others>", owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
-        and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind="Deployment", owner_name=$target}
+        and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind=$target_kind, owner_name=$target}
+        or kube_pod_owner{namespace=$namespace, pod!="<others>", owner_kind=$target_kind, owner_name=$target}
       )
     )
   freshness: *memoryFreshness
@@ -164,11 +183,13 @@ memory-bytes:
 http-requests:
   semantics: Total
   allowedNamespaces: ["*"]
+  targetKinds: ["*"]
   requireNamespaceMatcher: true
   parameters:
     - name: metric
       pattern: http_[a-z_]+_(total|count)
       default: http_requests_total
+    - *targetKind
   perPod:
     # irate ignores that a series has ended, and the plain selector does not.
     query: |
@@ -189,7 +210,8 @@ http-requests:
       )
       and on (pod) (
         label_replace(kube_pod_owner{namespace=$namespace, pod!="<others>", owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
-        and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind="Deployment", owner_name=$target}
+        and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind=$target_kind, owner_name=$target}
+        or kube_pod_owner{namespace=$namespace, pod!="<others>", owner_kind=$target_kind, owner_name=$target}
       )
     )
   freshness:
@@ -203,6 +225,7 @@ http-requests:
         )
         and on (pod) (
           label_replace(kube_pod_owner{namespace=$namespace, owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
-          and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind="Deployment", owner_name=$target}
+          and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind=$target_kind, owner_name=$target}
+          or kube_pod_owner{namespace=$namespace, owner_kind=$target_kind, owner_name=$target}
         )
       )

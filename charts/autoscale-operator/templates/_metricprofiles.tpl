@@ -5,7 +5,7 @@
 {{- end }}
 {{- $matchers := "namespace=$namespace" }}
 {{- range $label, $value := .Values.metricProfiles.labelMatchers }}
-{{- if regexMatch "[$][{]?\\s*(namespace|target|metric)\\b" $value }}
+{{- if regexMatch "[$][{]?\\s*(namespace|target|target_kind|metric)\\b" $value }}
 {{- fail (printf "metricProfiles.labelMatchers.%s is %q, but a matcher cannot contain a placeholder. Write the label's literal value" $label $value) }}
 {{- end }}
 {{- $matchers = printf "%s, %s=%+q" $matchers $label $value }}
