@@ -216,7 +216,7 @@ type NamespaceName string
 // KindName is the kind of a workload without its API group, for example StatefulSet, or "*" for all.
 //
 // +kubebuilder:validation:MaxLength=63
-// +kubebuilder:validation:Pattern=`^(\*|[A-Z][A-Za-z0-9]*)$`
+// +kubebuilder:validation:Pattern=`^(\*|[A-Za-z][A-Za-z0-9]*)$`
 type KindName string
 
 // MetricProfileSpec is the definition of a metric.
