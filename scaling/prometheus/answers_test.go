@@ -76,7 +76,7 @@ func TestMetricAnswers(t *testing.T) {
 		require.NoError(t, os.WriteFile(answersDoc, []byte(text), 0o644))
 		return
 	}
-	assert.Equal(t, string(written), text, "run this test with -update")
+	assert.Equal(t, string(written), text, "run make generate")
 }
 
 func TestEachReasonIsInTheTable(t *testing.T) {

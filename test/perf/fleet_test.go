@@ -171,7 +171,7 @@ func (f *fleet) waitForEvaluation() {
 			select {
 			case <-ctx.Done():
 				f.Fatalf("not every AutoScaler of namespace %s was evaluated within %s", fleetNamespace(n), onboardingTimeout)
-			case <-time.After(250 * time.Millisecond):
+			case <-time.After(2 * time.Second): // Each list takes CPU from what is measured.
 			}
 		}
 	}
