@@ -166,7 +166,7 @@ spec:
                 type: integer
               maxSeries:
                 description: |-
-                  maxSeries limits how many series of a result are kept, 1 to 100000. The series of Deployments
+                  maxSeries limits how many series of a result are kept, 1 to 100000. The series of workloads
                   that have an AutoScaler are always kept. It applies only if series is PerTarget. Defaults to
                   10000.
                 format: int32
@@ -291,9 +291,9 @@ spec:
               query:
                 description: |-
                   query is a PromQL expression that returns one number. $namespace and $target are replaced with
-                  the AutoScaler's namespace and Deployment, and $name with the parameter of that name. Each is
-                  inserted as a quoted string, so write namespace=$namespace without quotes. If series is
-                  PerTarget, the query has no placeholders and returns one number for each Deployment.
+                  the AutoScaler's namespace and the name of its workload, and $name with the parameter of that
+                  name. Each is inserted as a quoted string, so write namespace=$namespace without quotes. If series
+                  is PerTarget, the query has no placeholders and returns one number for each workload.
                 maxLength: 4096
                 minLength: 1
                 type: string
@@ -314,15 +314,15 @@ spec:
                 type: string
               series:
                 description: |-
-                  series is Single for one query per Deployment, or PerTarget for one query that returns a series
-                  for each Deployment. Defaults to Single.
+                  series is Single for one query per workload, or PerTarget for one query that returns a series
+                  for each workload. Defaults to Single.
                 enum:
                 - Single
                 - PerTarget
                 type: string
               seriesLabels:
                 description: |-
-                  seriesLabels are the labels that identify the Deployment of a series. They are allowed only if
+                  seriesLabels are the labels that identify the workload of a series. They are allowed only if
                   series is PerTarget.
                 properties:
                   namespace:
@@ -333,7 +333,7 @@ spec:
                     pattern: ^[a-zA-Z_][a-zA-Z0-9_]*$
                     type: string
                   target:
-                    description: target is the label that holds the name of the Deployment.
+                    description: target is the label that holds the name of the workload.
                       Defaults to "deployment".
                     maxLength: 128
                     minLength: 1
@@ -344,6 +344,22 @@ spec:
                 - message: namespace and target must be different labels
                   rule: '(has(self.__namespace__) ? self.__namespace__ : ''namespace'')
                     != (has(self.target) ? self.target : ''deployment'')'
+              targetKinds:
+                description: |-
+                  targetKinds lists the kinds of workloads that may use this profile, for example StatefulSet. "*"
+                  allows all kinds. If it is set, $target_kind in a query is replaced with the workload's kind. By
+                  default, a profile that uses $target or series PerTarget is for Deployments only, and any other
+                  profile is for all kinds.
+                items:
+                  description: KindName is the kind of a workload without its API
+                    group, for example StatefulSet, or "*" for all.
+                  maxLength: 63
+                  pattern: ^(\*|[A-Za-z][A-Za-z0-9]*)$
+                  type: string
+                maxItems: 64
+                minItems: 1
+                type: array
+                x-kubernetes-list-type: set
               timeoutSeconds:
                 default: 5
                 description: timeoutSeconds is the timeout of a query, 1 to 60.
