@@ -18,37 +18,38 @@ import (
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/human"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/installation"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/report"
 	"example.com/platform/autoscale-operator/scaling/simulate"
 )
 
-const long = `Replay recorded load through the operator's policy, with a simulated clock and simulated pod
-startup. The command needs no cluster.
+const long = `Replay recorded load through an AutoScaler, using the operator's own policy with a simulated clock
+and simulated pods. The report starts with a one-sentence verdict. No cluster is needed.
 
-The load must be the total of the service, in the unit of the metric's target: for a CPU
-utilization, the sum of all pods' percentages. Gaps and NaN count as invalid samples. An
+The load must be the total for the whole service, in the unit of the metric's target. For CPU
+utilization, that is the sum of all pods' percentages. Gaps and NaN count as invalid samples. An
 AutoScaler without metrics needs only --from and --to. spec.paused and spec.dryRun are ignored.
 
---compare runs the same load through an HPA, the same AutoScaler with a forecast, or other
-manifests. All are measured against the same capacity per replica.`
+Use --compare to replay the same load through an HPA, the same AutoScaler with a forecast, or
+other manifests. All of them are measured against the same capacity per replica.`
 
-const example = `  # What would this policy have done on a day that was recorded?
+const example = `  # Show what an AutoScaler would have done on a recorded day
   kubectl autoscaler replay -f autoscaler.yaml,profile.yaml --load day.csv
 
-  # Compare with an HPA with the same bounds and target, as HTML
+  # Compare it with an HPA that has the same bounds and target, as an HTML page
   kubectl autoscaler replay -f autoscaler.yaml --load day.csv --compare hpa -o html > replay.html
 
-  # Would a forecast have helped in the last two weeks?
-  kubectl autoscaler replay -f autoscaler.yaml --load weeks.csv --compare forecast --ready-after 2m
+  # Say in one sentence whether a forecast would have helped
+  kubectl autoscaler replay -f autoscaler.yaml --load weeks.csv --compare forecast --ready-after 2m -o verdict
 
-  # The last week, read from Prometheus with the profile's query
-  kubectl autoscaler replay -f autoscaler.yaml,profile.yaml --prometheus http://localhost:9090 --from 168h
+  # Replay the last week, reading the load from Prometheus with the profile's query
+  kubectl autoscaler replay -f autoscaler.yaml,profile.yaml --prometheus http://localhost:9090 --from 7d
 
-  # A Grafana export in local time, with several series
+  # Replay one series of a Grafana export that is in local time
   kubectl autoscaler replay -f autoscaler.yaml --load export.csv --column web --timezone Europe/Berlin
 
-  # Two metrics, and a chart for a pull request
+  # Replay two metrics, and draw a chart for a pull request
   kubectl autoscaler replay -f autoscaler.yaml --load requests=r.json --load queue=q.csv -o png > replay.png`
 
 // Platform injects the dependencies that would double the packages of the standalone replay binary.
@@ -78,7 +79,7 @@ type options struct {
 const maxReadyAfter = 24 * time.Hour
 
 var formats = map[string]func(io.Writer, *report.Options) report.Writer{
-	"table": report.NewTable, "chart": report.NewText, "csv": report.NewCSV, "json": report.NewJSON,
+	"table": report.NewTable, "verdict": report.NewVerdict, "chart": report.NewText, "csv": report.NewCSV, "json": report.NewJSON,
 	"html": report.NewHTML, "svg": report.NewSVG, "png": report.NewPNG,
 }
 
@@ -88,7 +89,7 @@ func Command(streams cli.Streams, platform *Platform) *cobra.Command {
 	o.source = history.Source{Stdin: streams.In, Now: time.Now(), Warn: o.warn}
 	c := &cobra.Command{
 		Use:     "replay [NAME]",
-		Short:   "Simulate an AutoScaler on recorded load and compare it with others",
+		Short:   "Replay recorded load through an AutoScaler and compare it with alternatives",
 		Long:    long,
 		Example: example,
 		Args:    cobra.MaximumNArgs(1),
@@ -100,24 +101,24 @@ func Command(streams cli.Streams, platform *Platform) *cobra.Command {
 		},
 	}
 	flags := c.Flags()
-	flags.StringSliceVarP(&o.files, "filename", "f", nil, "Files or folders with the AutoScaler and its MetricProfiles, - for standard input. NAME selects one of several AutoScalers.")
-	flags.StringVarP(&o.namespace, "namespace", "n", "", "Namespace of an AutoScaler that has none. Only queries need it.")
+	flags.StringSliceVarP(&o.files, "filename", "f", nil, "Files or directories that contain the AutoScaler and its MetricProfiles, or - for standard input. If there are several AutoScalers, NAME selects one.")
+	flags.StringVarP(&o.namespace, "namespace", "n", "", "Namespace to use if the manifest has none. Only Prometheus queries need it.")
 	if platform != nil {
-		flags.StringVar(&o.config, "config", "", "Helm values of the operator's chart, or its configuration file, for the defaults, limits and label matchers.")
+		flags.StringVar(&o.config, "config", "", "The operator's Helm values or configuration file, which supply the defaults, limits and label matchers.")
 	}
 	o.source.AddFileFlags(flags)
 	flags.StringVar(&o.source.Prometheus, "prometheus", "", "URL of a Prometheus to read the load from, using the profiles' queries.")
 	o.source.Connection.AddFlags(flags)
-	flags.StringVar(&o.source.From, "from", "", "Start of the replay: RFC 3339 (2026-11-27T08:00:00Z), Unix seconds, or a duration before now (168h).")
+	flags.StringVar(&o.source.From, "from", "", "Start of the replay: RFC 3339 (2026-11-27T08:00:00Z), Unix seconds, or a duration before now (7d, 12h).")
 	flags.StringVar(&o.source.To, "to", "", "End of the replay, in the same formats. Defaults to now with --prometheus.")
 	flags.DurationVar(&o.source.Step, "step", 0, "Time between two recorded values. Defaults to the poll interval with --prometheus, and is detected in files.")
 	flags.DurationVar(&o.readyAfter, "ready-after", 30*time.Second, "Time that a new pod takes to become ready.")
 	flags.Int32Var(&o.replicas, "replicas", 0, "Initial replica count. Defaults to minReplicas.")
-	flags.StringArrayVar(&o.compare, "compare", nil, "Baseline to compare with: hpa for an HPA with the same bounds and targets, forecast for the same AutoScaler with a forecast, or a file with a HorizontalPodAutoscaler or another AutoScaler. Can be repeated.")
-	flags.StringArrayVar(&o.capacity, "capacity", nil, "Load that one replica can handle. Defaults to targetPerReplica plus the larger of 10% and toleranceUp. With several metrics METRIC=LOAD for each.")
-	flags.Var(&o.fail, "fail", "Share of the queries that fail, such as 5%. Failures are the same for every autoscaler and run.")
-	flags.Var(&o.late, "late", "Share of the queries that return the previous poll's value, as after a late scrape.")
-	flags.StringVarP(&o.output, "output", "o", "table", "Output: table (the changes), chart (for a terminal), csv or json (every decision), html, svg or png.")
+	flags.StringArrayVar(&o.compare, "compare", nil, "What to compare with: hpa (an HPA with the same bounds and targets), forecast (the same AutoScaler with a forecast), or a file that contains an HPA or another AutoScaler. Can be repeated.")
+	flags.StringArrayVar(&o.capacity, "capacity", nil, "Load that one replica can handle. Defaults to the target plus 10% or toleranceUp, whichever is larger. With several metrics, pass METRIC=LOAD for each.")
+	flags.Var(&o.fail, "fail", "Percentage of queries that fail, for example 5%. The same queries fail for every autoscaler and in every run.")
+	flags.Var(&o.late, "late", "Percentage of queries that return the previous value again, as happens when a scrape is late.")
+	flags.StringVarP(&o.output, "output", "o", "table", "Output format: table (verdict, changes and summary), verdict (one sentence), chart (for a terminal), csv or json (every decision), html, svg or png.")
 	_ = c.MarkFlagRequired("filename") // the flag exists
 	_ = c.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(slices.Sorted(maps.Keys(formats)), cobra.ShellCompDirectiveNoFileComp))
 	return c
@@ -133,11 +134,11 @@ func (o *options) validateFlags() error {
 	case o.source.Prometheus != "" && o.source.From == "":
 		return errors.New("--prometheus requires --from, as in --from 168h")
 	case o.readyAfter < 0 || o.readyAfter > maxReadyAfter:
-		return fmt.Errorf("--ready-after %s: it must be from 0s to %s", o.readyAfter, maxReadyAfter)
+		return fmt.Errorf("--ready-after %s: it must be from 0s to %s", o.readyAfter, human.Duration(maxReadyAfter))
 	case o.source.Step < 0 || o.source.Step > 0 && o.source.Step < time.Second:
 		return fmt.Errorf("--step %s: it must be at least 1s", o.source.Step)
 	case o.replicas < 0:
-		return fmt.Errorf("--replicas %d: it must be at least 1", o.replicas)
+		return fmt.Errorf("--replicas %d: it must not be negative", o.replicas)
 	case o.output == "png" && cli.IsTerminal(o.streams.Out):
 		return errors.New("cannot write a PNG to a terminal; redirect it to a file, as in -o png > replay.png")
 	}
@@ -179,6 +180,7 @@ func (o *options) run(ctx context.Context) error {
 func (o *options) simulate(ctx context.Context, in *input, baselines []baseline, load *history.Load) error {
 	autoscalers := []simulate.Autoscaler{simulate.NewPolicy(in.autoscaler, in.profiles, inOrder(len(in.profiles)))}
 	opts := in.reportOptions()
+	opts.WithForecast = 1 + slices.Index(o.compare, forecast)
 	opts.Missing = cli.NewColor(o.streams.Out).Red("×")
 	opts.Interval = max(time.Second, min(opts.Interval, load.Step()))
 	for _, r := range baselines {
@@ -207,21 +209,10 @@ func (o *options) simulate(ctx context.Context, in *input, baselines []baseline,
 	if err := out.Flush(); err != nil {
 		return err
 	}
-	for i, with := range o.compare {
-		if with == forecast {
-			fmt.Fprintln(o.streams.Err, forecastSummary(&to.summaries[0], &to.summaries[i+1]))
-		}
+	if opts.WithForecast > 0 {
+		fmt.Fprintln(o.streams.Err, in.explainForecast(&to.summaries[0], &to.summaries[opts.WithForecast]))
 	}
 	return nil
-}
-
-// forecastSummary compares the results with and without a forecast.
-func forecastSummary(without, with *simulate.Summary) string {
-	if with.ReplicaSeconds == without.ReplicaSeconds {
-		return "The forecast adds no replicas. It needs more than 3 days of load with a daily pattern."
-	}
-	return fmt.Sprintf("With the forecast the service is short of replicas for %s instead of %s, for %+.1f replica-hours (%+.1f%%).",
-		with.Under, without.Under, with.ReplicaHours()-without.ReplicaHours(), 100*(with.ReplicaSeconds/without.ReplicaSeconds-1))
 }
 
 // recorder accumulates summaries and forwards steps to the report.

@@ -118,7 +118,7 @@ func TestNoMetric(t *testing.T) {
 		t.Run("writes "+format, func(t *testing.T) {
 			out := succeed(t, append(period, "-o", format)...)
 			assert.NotEmpty(t, out)
-			assert.NotContains(t, out, "under-provisioned")
+			assert.NotContains(t, out, "short of capacity")
 		})
 	}
 	t.Run("asks for the period", func(t *testing.T) {

@@ -22,7 +22,7 @@ const stepsPerUpdate = 4096
 const barWidth = 40
 
 func newProgress(streams cli.Streams, output string, done func(time.Time) float64) *progress {
-	streaming := output == "table" || output == "csv" || output == "json"
+	streaming := output == "csv" || output == "json"
 	if !cli.IsTerminal(streams.Err) || streaming && cli.IsTerminal(streams.Out) {
 		return &progress{}
 	}

@@ -153,11 +153,11 @@ func TestAReplayTellsWhetherAForecastPays(t *testing.T) {
 	} {
 		_, err, code := run(t, "", append(args, "--load", file(t, "days.csv", csv.String()), "--ready-after", "2m")...)
 		require.Equal(t, cli.ExitOK, code, err)
-		assert.Contains(t, err, "With the forecast the service is short of replicas for 6m0s instead of 10m0s")
+		assert.Contains(t, err, "With the forecast, the service is short of capacity for 6m instead of 10m")
 	}
 	other := file(t, "other.yaml", strings.Replace(withForecast, "Observe", "Scale", 1))
 	out, _, _ := run(t, "", "-f", "testdata/order-service.yaml", "--compare", other, "--load", file(t, "days.csv", csv.String()), "--ready-after", "2m", "-o", "chart")
-	assert.Contains(t, out, "short of replicas for 6m0s", "the forecast of a compared file is played")
+	assert.Contains(t, out, "short of capacity for 6m,", "the forecast of a compared file is played")
 }
 
 // slow is the AutoScaler with a poll interval of a minute.
@@ -330,7 +330,7 @@ func TestEveryFormIsWhatItSays(t *testing.T) {
 	assert.Greater(t, len(colors), 20, "lines, bands and text are there")
 	svg := succeed(t, append(args, "svg")...)
 	assert.Contains(t, svg, "<svg")
-	assert.Contains(t, svg, "sample not valid")
+	assert.Contains(t, svg, "load unknown")
 	page := succeed(t, append(args, "html")...)
 	assert.Contains(t, page, "default-src 'none'", "the page may load nothing")
 	assert.NotContains(t, page, "src=\"http")
@@ -423,7 +423,7 @@ func TestAPrometheusIsAskedInPieces(t *testing.T) {
 	out, warnings, code := run(t, "", "-f", "testdata/order-service.yaml", "--prometheus", server.URL, "--from", "2026-11-20T00:00:00Z", "--to", "2026-11-23T00:00:00Z")
 	require.Equal(t, cli.ExitOK, code, warnings)
 	assert.Equal(t, 2, asked, "17,280 points are more than one answer holds")
-	assert.Contains(t, out, "72h0m0s")
+	assert.Contains(t, out, "replica-hours in 3d ")
 	assert.Equal(t, 1, strings.Count(warnings, "one store is gone"), "once, however often the server says it")
 }
 

@@ -3,56 +3,29 @@
 package replay
 
 import (
-	"context"
-	"fmt"
-	"image/color"
-	"image/png"
-	"os"
-	"os/exec"
-	"path/filepath"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
+
+	"example.com/platform/autoscale-operator/test/browser"
 )
 
-// browser is a Chromium under one of its names.
-func browser(t *testing.T) string {
-	t.Helper()
-	for _, name := range []string{"chromium", "chromium-browser", "google-chrome"} {
-		if path, err := exec.LookPath(name); err == nil {
-			return path
+func TestReportInABrowser(t *testing.T) {
+	// Without its own steps, the AutoScaler has nearly the HPA's counts, so in one panel a line would hide the other.
+	page := succeed(t, "-f", "../../../../test/demo/day,../../../../config/samples/metricprofile.yaml", "--load", "testdata/spike.json", "--compare", "hpa", "-o", "html")
+	t.Run("shows the lines of both autoscalers in full", func(t *testing.T) {
+		pixels := browser.Pixels(t, page, browser.Desktop)
+		for what, color := range map[string]string{"the AutoScaler": "#1f5fbf", "the HPA": "#e07b00", "the load": "#222b36", "the shortage": "#fbd9d3"} {
+			assert.Greater(t, pixels[color], 800, "%s is drawn", what)
 		}
-	}
-	t.Skip("there is no Chromium in the path (Debian: apt-get install chromium)")
-	return ""
-}
-
-func TestABrowserWithoutANetworkShowsTheChart(t *testing.T) {
-	chromium, dir := browser(t), t.TempDir()
-	page, shot := filepath.Join(dir, "replay.html"), filepath.Join(dir, "replay.png")
-	html := succeed(t, "-f", "testdata/order-service.yaml", "--load", "testdata/spike.json", "--compare", "hpa", "-o", "html")
-	require.NoError(t, os.WriteFile(page, []byte(html), 0o600))
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
-	defer cancel()
-	output, err := exec.CommandContext(ctx, chromium, "--headless", "--no-sandbox", "--disable-gpu", "--hide-scrollbars",
-		"--proxy-server=127.0.0.1:9", "--host-resolver-rules=MAP * ~NOTFOUND", "--user-data-dir="+filepath.Join(dir, "profile"),
-		"--window-size=1280,900", "--screenshot="+shot, "file://"+page).CombinedOutput()
-	require.NoError(t, err, "%s", output)
-	file, err := os.Open(shot)
-	require.NoError(t, err)
-	defer file.Close()
-	picture, err := png.Decode(file)
-	require.NoError(t, err)
-	pixels := map[string]int{}
-	for x := range picture.Bounds().Dx() {
-		for y := range picture.Bounds().Dy() {
-			c := color.RGBAModel.Convert(picture.At(x, y)).(color.RGBA)
-			pixels[fmt.Sprintf("#%02x%02x%02x", c.R, c.G, c.B)]++
-		}
-	}
-	for what, of := range map[string]string{"the AutoScaler": "#1f5fbf", "the HPA": "#e07b00", "the load": "#222b36", "too few ready": "#fbd9d3"} {
-		assert.Greater(t, pixels[of], 100, "%s is drawn", what)
-	}
+	})
+	t.Run("shows the values under the pointer", func(t *testing.T) {
+		// The spike lasts from 12:20 to 12:25 of the hour.
+		tooltip := browser.Evaluate[string](t, page, browser.Desktop, `
+			const box = chart.getBoundingClientRect(), x = data.left + (data.right - data.left) * 23.1 / 60;
+			chart.dispatchEvent(new PointerEvent("pointermove", {clientX: box.left + x * box.width, clientY: box.top + 100}));
+			return values.innerText;`)
+		assert.Contains(t, tooltip, "2026-11-26T12:23:00Z")
+		assert.Contains(t, tooltip, "hpa, ready: 20")
+	})
 }

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"encoding/csv"
 	"encoding/json"
+	"fmt"
 	"io"
 	"math"
 	"strconv"
@@ -97,7 +98,7 @@ type jsonWriter struct {
 	started bool
 }
 
-// NewJSON returns a Writer that prints one JSON object per decision, and then the summaries.
+// NewJSON returns a Writer that prints one JSON object per decision, and then the summaries and the verdict.
 func NewJSON(w io.Writer, s *Options) Writer { return &jsonWriter{w: bufio.NewWriter(w), opts: s} }
 
 type jsonStep struct {
@@ -223,7 +224,10 @@ func (d *jsonWriter) Close(summaries []simulate.Summary) error {
 	if err != nil {
 		return err
 	}
-	_, _ = d.w.Write(text)
-	_, _ = d.w.WriteString("}\n")
+	sentence, err := json.Marshal(verdict(d.opts, summaries))
+	if err != nil {
+		return err
+	}
+	fmt.Fprintf(d.w, "%s,\n\"verdict\":%s}\n", text, sentence) // Flush returns any error again
 	return d.w.Flush()
 }

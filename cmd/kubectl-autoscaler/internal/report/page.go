@@ -4,9 +4,11 @@ import (
 	"cmp"
 	_ "embed"
 	"html/template"
+	"image/color"
 	"io"
 	"math"
 
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/chart"
 	"example.com/platform/autoscale-operator/scaling/simulate"
 )
 
@@ -32,7 +34,7 @@ type change struct {
 	From, To, Ready                           int32
 }
 
-// NewHTML returns a Writer for a page with the chart, the summary and the changes.
+// NewHTML returns a Writer for a page with the verdict, the chart, the summary and the changes.
 func NewHTML(w io.Writer, s *Options) Writer { return &htmlWriter{w: w, columns: newColumns(s)} }
 
 // Moment implements Writer.
@@ -48,98 +50,95 @@ func (p *htmlWriter) Step(s *simulate.Step) error {
 	default:
 		p.changes = append(p.changes, change{
 			Time: timestamp(s.At), Autoscaler: p.columns.opts.Autoscalers[s.Of], From: s.Before, To: s.Replicas,
-			Ready: s.Ready, Recommended: cmp.Or(recommended(s), "-"), Rule: cmp.Or(s.Rule, "-"), Load: formatLoads(s),
+			Ready: s.Ready, Recommended: cmp.Or(recommended(s), "-"), Rule: cmp.Or(ruleName(p.columns.opts, s.Rule), "-"), Load: formatLoads(s),
 		})
 	}
 	return nil
 }
 
-// tooltip is the data shown on mouse hover.
-type tooltip struct {
-	Left    float64     `json:"left"`
-	Right   float64     `json:"right"`
-	Start   float64     `json:"start"`
-	Width   float64     `json:"width"`
-	End     float64     `json:"end"`
-	Series  []namedData `json:"series"`
-	Invalid []bool      `json:"invalid"`
-}
-
-type namedData struct {
-	Name  string `json:"name"`
-	Color string `json:"color"`
-	// Values has the lowest and the highest of each column, null where there is none.
-	Values [][]float64 `json:"values"`
+// pageData is the input of page.html.
+type pageData struct {
+	Title, Verdict, From, To string
+	StyleSheet               template.CSS
+	Chart                    template.HTML
+	Tooltip                  tooltip
+	Names                    []string
+	IsComparison             bool
+	Summary                  []row
+	Changes                  []change
+	Omitted                  int
 }
 
 // Close writes the page.
 func (p *htmlWriter) Close(summaries []simulate.Summary) error {
-	c := &chart{columns: p.columns, summaries: summaries}
-	if len(c.all) == 0 {
+	r := &results{columns: p.columns, summaries: summaries}
+	if len(r.all) == 0 {
 		return errNoData
 	}
-	svg, where, err := c.inline()
+	timeline := r.timeline()
+	svg, err := chart.HTML(timeline)
 	if err != nil {
 		return err
 	}
-	return pageTemplate.Execute(p.w, map[string]any{
-		"Title": c.opts.Title, "Several": c.opts.isComparison(),
-		"From": timestamp(c.start), "To": timestamp(c.end),
-		"Chart":   template.HTML(svg), //nolint:gosec // our own drawing, whose texts are escaped
-		"Names":   c.opts.Autoscalers,
-		"Summary": pageRows(c.opts, summaries), "Changes": p.changes, "More": p.omitted,
-		"Pointer": c.tooltip(where),
+	return pageTemplate.Execute(p.w, pageData{
+		Title: r.opts.Title, Verdict: verdict(r.opts, summaries), From: timestamp(r.start), To: timestamp(r.end),
+		StyleSheet: chart.StyleSheet(), Chart: svg, Tooltip: r.tooltip(timeline),
+		Names: r.opts.Autoscalers, IsComparison: r.opts.isComparison(),
+		Summary: summaryRows(r.opts, summaries), Changes: p.changes, Omitted: p.omitted,
 	})
 }
 
-type pageRow struct {
-	Label, Why string
-	Texts      []string
+// tooltip has the values that the page shows under the pointer.
+type tooltip struct {
+	// Left and Right are the ends of the time axis, as fractions of the chart's width.
+	Left  float64 `json:"left"`
+	Right float64 `json:"right"`
+	// Start and End are in Unix seconds, and Width is the seconds per column.
+	Start  float64         `json:"start"`
+	End    float64         `json:"end"`
+	Width  float64         `json:"width"`
+	Series []tooltipSeries `json:"series"`
 }
 
-func pageRows(s *Options, summaries []simulate.Summary) []pageRow {
-	var rows []pageRow
-	for _, r := range summaryRows(s, summaries)[1:] {
-		rows = append(rows, pageRow{Label: r.label, Why: r.help, Texts: r.texts})
-	}
-	return rows
+type tooltipSeries struct {
+	Name  string `json:"name"`
+	Color string `json:"color"`
+	// Values has the lowest and the highest value of each column, or null if there is none.
+	Values [][]float64 `json:"values"`
 }
 
-func (c *chart) tooltip(where geometry) tooltip {
-	width := chartWidth.Points()
-	p := tooltip{
-		Left: where.left / width, Right: where.right / width,
-		Start: seconds(c.start), End: seconds(c.end), Width: c.width.Seconds(),
+func (r *results) tooltip(timeline *chart.Timeline) tooltip {
+	t := tooltip{Start: float64(r.start.UnixMilli()) / 1000, End: float64(r.end.UnixMilli()) / 1000, Width: r.width.Seconds()}
+	t.Left, t.Right = timeline.Extent()
+	for i, m := range r.opts.Metrics {
+		t.add(m.Name, chart.Ink, pick(r.columns, func(at *column) chart.Range { return at.loads[i] }))
 	}
-	add := func(name, color string, pick func(*column) *extent) {
-		d := namedData{Name: name, Color: color}
-		for i := range c.all {
-			e := pick(&c.all[i])
-			if !e.known {
-				d.Values = append(d.Values, nil)
-				continue
-			}
-			d.Values = append(d.Values, []float64{rounded(e.low), rounded(e.high)})
+	if len(r.opts.Metrics) > 0 {
+		t.add("needed replicas", chart.Gray, pick(r.columns, func(at *column) chart.Range { return at.needed }))
+	}
+	for i, name := range r.opts.Autoscalers {
+		add := func(what string, value func(*counts) chart.Range) {
+			t.add(name+", "+what, colorOf(i), pickCounts(r.columns, i, value))
 		}
-		p.Series = append(p.Series, d)
+		add("recommended", func(c *counts) chart.Range { return c.recommended })
+		add("requested", func(c *counts) chart.Range { return c.requested })
+		add("ready", func(c *counts) chart.Range { return c.ready })
+		if i == 0 {
+			add("minimum", func(c *counts) chart.Range { return c.minimum })
+			add("maximum", func(c *counts) chart.Range { return c.maximum })
+		}
 	}
-	for i, m := range c.opts.Metrics {
-		add("load "+m.Name, hex(ink), func(at *column) *extent { return &at.loads[i] })
+	return t
+}
+
+func (t *tooltip) add(name string, c color.RGBA, ranges []chart.Range) {
+	values := make([][]float64, len(ranges))
+	for i, r := range ranges {
+		if r.Known {
+			values[i] = []float64{rounded(r.Low), rounded(r.High)}
+		}
 	}
-	for i := range c.opts.Autoscalers {
-		of := c.nameSuffix(i)
-		add("capacity"+of, hex(colorOf(i)), func(at *column) *extent { return &at.capacity[i] })
-		add("replicas"+of, hex(colorOf(i)), func(at *column) *extent { return &at.replicas[i] })
-		add("ready"+of, hex(lighter(colorOf(i))), func(at *column) *extent { return &at.ready[i] })
-	}
-	add("recommended", hex(demand), func(at *column) *extent { return &at.demand })
-	add("desired", hex(demand), func(at *column) *extent { return &at.desired })
-	add("minimum", hex(faint), func(at *column) *extent { return &at.low })
-	add("maximum", hex(faint), func(at *column) *extent { return &at.high })
-	for i := range c.all {
-		p.Invalid = append(p.Invalid, c.all[i].unknown)
-	}
-	return p
+	t.Series = append(t.Series, tooltipSeries{Name: name, Color: chart.CSS(c), Values: values})
 }
 
 // rounded rounds to three decimals.

@@ -11,9 +11,9 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	"gonum.org/v1/plot/vg"
 
 	"example.com/platform/autoscale-operator/scaling/simulate"
+	"example.com/platform/autoscale-operator/scaling/simulate/hpa"
 )
 
 var start = time.Date(2026, 11, 27, 8, 0, 0, 0, time.UTC)
@@ -60,36 +60,19 @@ func TestAChartOfAnyLengthHasAsManyColumnsAndLosesNoPeak(t *testing.T) {
 	var peaks int
 	for i := range c.all {
 		column := &c.all[i]
-		require.True(t, column.loads[0].known)
-		assert.InDelta(t, 900, column.loads[0].low, 0)
-		if column.loads[0].high == 9000 {
+		require.True(t, column.loads[0].Known)
+		assert.InDelta(t, 900, column.loads[0].Low, 0)
+		if column.loads[0].High == 9000 {
 			peaks++
-			from, to := c.span(i)
+			from := c.start.Add(time.Duration(i) * c.width)
+			to := from.Add(c.width)
 			at := step(100_003).At
 			assert.True(t, !at.Before(from) && at.Before(to), "the peak is where it was")
-			assert.Positive(t, column.missing[0].high, "and marked")
+			assert.Positive(t, column.autoscalers[0].missing.High, "and marked")
 		}
 	}
 	assert.Equal(t, 1, peaks)
 	assert.Equal(t, start.Add(steps*15*time.Second), c.end)
-}
-
-func TestAMomentThatIsNotKnownIsAGap(t *testing.T) {
-	c := newColumns(about())
-	for n := range 10 {
-		s := step(n)
-		if n == 4 || n == 5 {
-			s.Load[0] = simulate.Load{Value: math.NaN()}
-			s.Invalid, s.Known = []string{"InvalidValue"}, false
-		}
-		c.addMoment(moment(s))
-	}
-	lines, _ := c.points(func(at *column) *extent { return &at.loads[0] })
-	require.Len(t, lines, 2)
-	assert.InDelta(t, seconds(start.Add(time.Minute)), lines[0].x[len(lines[0].x)-1], 0)
-	var gaps [][2]time.Time
-	c.eachRun(func(at *column) bool { return at.unknown }, func(from, to time.Time) { gaps = append(gaps, [2]time.Time{from, to}) })
-	assert.Equal(t, [][2]time.Time{{start.Add(time.Minute), start.Add(90 * time.Second)}}, gaps)
 }
 
 func TestANameOfAManifestIsNoMarkup(t *testing.T) {
@@ -103,7 +86,7 @@ func TestANameOfAManifestIsNoMarkup(t *testing.T) {
 			require.NoError(t, w.Close(make([]simulate.Summary, 1)))
 			assert.NotContains(t, out.String(), "<script>alert")
 			assert.NotContains(t, out.String(), "</script><b>")
-			assert.NotContains(t, out.String(), "<i>:")
+			assert.NotContains(t, out.String(), "<i>")
 		})
 	}
 }
@@ -128,24 +111,6 @@ func TestAnEmptyRecordingIsNoPicture(t *testing.T) {
 	}
 }
 
-func TestTicksAreAtWholeStepsOfTheClock(t *testing.T) {
-	for name, span := range map[string]time.Duration{
-		"a minute": time.Minute, "an hour": time.Hour, "a day": 24 * time.Hour, "a year": 366 * 24 * time.Hour, "a century": 36525 * 24 * time.Hour,
-	} {
-		t.Run(name, func(t *testing.T) {
-			ticks := timeTicks{}.Ticks(seconds(start), seconds(start.Add(span)))
-			assert.GreaterOrEqual(t, len(ticks), 3)
-			assert.LessOrEqual(t, len(ticks), 14)
-		})
-	}
-}
-
-func TestNumbersHaveTheDigitsThatMatter(t *testing.T) {
-	for want, v := range map[string]float64{"0": 0, "900": 900, "1234567": 1234567, "2117.9": 2117.94, "0.3333": 1.0 / 3, "NaN": math.NaN(), "+Inf": math.Inf(1), ">1000000000000000": 1e30} {
-		assert.Equal(t, want, formatNumber(v))
-	}
-}
-
 // svg is the drawing of some steps with their moments.
 func svg(t *testing.T, s *Options, steps ...*simulate.Step) string {
 	t.Helper()
@@ -159,29 +124,6 @@ func svg(t *testing.T, s *Options, steps ...*simulate.Step) string {
 	}
 	require.NoError(t, w.Close(make([]simulate.Summary, len(s.Autoscalers))))
 	return out.String()
-}
-
-func TestALineThatIsCutSaysSo(t *testing.T) {
-	far, near := step(1), step(1)
-	far.Recommended = 90
-	assert.Contains(t, svg(t, about(), step(0), far), "recommended (cut at 32)")
-	near.Recommended = 31
-	assert.NotContains(t, svg(t, about(), step(0), near), "cut at")
-	other := step(0)
-	other.Of, other.Replicas = 1, 60
-	s := about()
-	s.Autoscalers = []string{"web", "hpa"}
-	assert.Contains(t, svg(t, s, other, step(0), far), ">60<", "the axis reaches as far as the replicas of another")
-	assert.NotContains(t, svg(t, s, other, step(0), far), "cut at")
-}
-
-func TestABandSaysWhoseItIs(t *testing.T) {
-	missing := step(0)
-	missing.Ready = 3
-	s := about()
-	assert.Contains(t, svg(t, s, missing), ">too few ready<")
-	s.Autoscalers = []string{"web", "hpa"}
-	assert.Contains(t, svg(t, s, missing), ">too few ready of web<")
 }
 
 func TestLabelsOfSchedulesDoNotStandOverEachOther(t *testing.T) {
@@ -204,83 +146,6 @@ func TestLabelsOfSchedulesDoNotStandOverEachOther(t *testing.T) {
 	}
 }
 
-func TestTheLoadIsDrawnBehindTheCapacities(t *testing.T) {
-	c := &chart{columns: newColumns(about())}
-	c.addMoment(moment(step(0)))
-	c.loadPanel()
-	var drawn []string
-	for _, e := range c.entries {
-		drawn = append(drawn, e.name)
-	}
-	assert.Equal(t, []string{"load", "capacity"}, drawn)
-}
-
-func TestOneIsNotSeveral(t *testing.T) {
-	assert.Contains(t, summaryLine("web", &simulate.Summary{Ups: 1, Flaps: 1}), "1 change, short of replicas for 0s, 1 flap")
-	assert.Contains(t, summaryLine("web", &simulate.Summary{Ups: 1, Downs: 1}), "2 changes,")
-}
-
-func TestNoNumberHasAnExponent(t *testing.T) {
-	for v, want := range map[float64]string{
-		0: "0", 100: "100", 284.55: "284.6", 99.999: "100", 1234.56: "1234.6", 2e6: "2000000", 0.25: "0.25", 0.00001234567: "0.00001235",
-		1e-9: "<0.000001", -1e-9: ">-0.000001", -0.5: "-0.5", 1e300: ">1000000000000000", -1e300: "<-1000000000000000",
-		math.Inf(1): "+Inf", math.Inf(-1): "-Inf",
-	} {
-		assert.Equal(t, want, formatNumber(v))
-	}
-	assert.Equal(t, "NaN", formatNumber(math.NaN()))
-	for part, want := range map[time.Duration]string{
-		0: "0s", time.Hour: "1h0m0s (100%)", time.Hour - time.Nanosecond: "59m59.999999999s (>99.9%)", 3582 * time.Second: "59m42s (99.5%)",
-		876 * time.Second: "14m36s (24%)", 330 * time.Second: "5m30s (9.2%)", 3 * time.Second: "3s (0.083%)", time.Millisecond: "1ms (<0.01%)",
-	} {
-		assert.Equal(t, want, share(part, time.Hour))
-	}
-	for v, want := range map[float64]string{1e6: "1000000", 31536000: "31536000", 0.00001: "0.00001", 1e300: "1e+300", 900.5: "900.5"} {
-		assert.Equal(t, want, formatFloat(v), "for a program, that reads the same number")
-	}
-	for _, tick := range (valueTicks{}).Ticks(0, 2.5e6) {
-		assert.NotContains(t, tick.Label, "e")
-	}
-}
-
-func TestALineIsDrawnInPiecesThatAreTheLine(t *testing.T) {
-	for _, n := range []int{1, 2, maxStrokePoints, maxStrokePoints + 1, 2*maxStrokePoints - 1, 1000} {
-		var line []vg.Point
-		for i := range n {
-			line = append(line, vg.Point{X: vg.Length(i), Y: vg.Length(i % 7)})
-		}
-		var joined []vg.Point
-		for i, piece := range splitLine(line) {
-			assert.LessOrEqual(t, len(piece), maxStrokePoints)
-			if i > 0 {
-				require.Equal(t, joined[len(joined)-1], piece[0])
-				joined, piece = joined[:len(joined)-1], piece[1:] // the middle
-			}
-			joined = append(joined, piece...)
-		}
-		assert.Equal(t, line, joined)
-	}
-}
-
-func TestAnAreaIsDrawnInPiecesThatLeaveNothingOut(t *testing.T) {
-	for _, n := range []int{2, maxStrokePoints, maxStrokePoints + 1, maxStrokePoints + 3, 1000} {
-		area := make([]vg.Point, 2*n)
-		for i := range n {
-			area[i] = vg.Point{X: vg.Length(i), Y: 9}
-			area[2*n-1-i] = vg.Point{X: vg.Length(i), Y: 1}
-		}
-		reached := vg.Length(0)
-		for _, piece := range splitArea(area) {
-			last := len(piece)/2 - 1
-			assert.LessOrEqual(t, piece[0].X, reached)
-			assert.Equal(t, piece[last].X, piece[last+1].X, "it goes down where it has come to")
-			assert.Equal(t, piece[0].X, piece[len(piece)-1].X)
-			reached = max(reached, piece[last].X)
-		}
-		assert.InDelta(t, n-1, float64(reached), 0)
-	}
-}
-
 func TestATextChartMarksWhatIsMissing(t *testing.T) {
 	s := about()
 	s.Autoscalers, s.Missing = []string{"web", "hpa"}, "×"
@@ -297,7 +162,9 @@ func TestATextChartMarksWhatIsMissing(t *testing.T) {
 	}
 	require.NoError(t, w.Close(make([]simulate.Summary, 2)))
 	before, _, _ := strings.Cut(out.String(), "      Nov 27")
-	assert.Equal(t, `web: 0.0 replica-hours, 0 changes, short of replicas for 0s
+	assert.Equal(t, `web did about as well as hpa (the same replica-hours, neither short of capacity).
+
+web: 0.0 replica-hours, never short of capacity, 0 changes
   16 │ ░
      │ ░
      │ ░
@@ -307,7 +174,7 @@ func TestATextChartMarksWhatIsMissing(t *testing.T) {
      │██?
      │██?
    0 └───
-hpa: 0.0 replica-hours, 0 changes, short of replicas for 0s
+hpa: 0.0 replica-hours, never short of capacity, 0 changes
   16 │
      │
      │
@@ -318,4 +185,85 @@ hpa: 0.0 replica-hours, 0 changes, short of replicas for 0s
      │██?
    0 └───
 `, before)
+}
+
+func TestNewSVG(t *testing.T) {
+	legend := []string{"needed replicas", "ready replicas", "maxReplicas", "scaled to zero", "load unknown", "short of capacity"}
+	for name, tc := range map[string]struct {
+		change func(s *simulate.Step)
+		want   []string
+	}{
+		"explains only what it draws":   {func(*simulate.Step) {}, nil},
+		"marks a shortage":              {func(s *simulate.Step) { s.Ready = 3 }, []string{"short of capacity"}},
+		"marks an unknown load":         {func(s *simulate.Step) { s.Load[0].Value, s.Known = math.NaN(), false }, []string{"load unknown"}},
+		"marks the time at zero":        {func(s *simulate.Step) { s.Replicas, s.Ready, s.Needed = 0, 0, 0 }, []string{"scaled to zero"}},
+		"shows a maximum that was used": {func(s *simulate.Step) { s.Replicas = s.Max }, []string{"maxReplicas"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			opts, changed := about(), step(1)
+			opts.Autoscalers = []string{"web", "hpa", "other"}
+			tc.change(changed)
+			drawn := svg(t, opts, step(0), changed, step(2))
+			var entries []string
+			for _, entry := range legend {
+				entries = append(entries, slices.Repeat([]string{entry}, strings.Count(drawn, ">"+entry+"<"))...)
+			}
+			assert.Equal(t, slices.Concat(legend[:2], tc.want), entries)
+		})
+	}
+}
+
+func TestNewTable(t *testing.T) {
+	table := func(t *testing.T, changes int) (beforeClose int, lines []string) {
+		t.Helper()
+		var out bytes.Buffer
+		w := NewTable(&out, about())
+		s := step(0)
+		s.Before = 8
+		for range changes {
+			require.NoError(t, w.Step(s))
+		}
+		beforeClose = out.Len()
+		require.NoError(t, w.Close([]simulate.Summary{{Played: 24 * time.Hour, ReplicaSeconds: 7200}}))
+		return beforeClose, strings.Split(out.String(), "\n")
+	}
+	const sentence = "web used 2.0 replica-hours in 24h and was never short of capacity."
+	t.Run("starts with the verdict", func(t *testing.T) {
+		for _, changes := range []int{0, 1000} {
+			_, lines := table(t, changes)
+			assert.Equal(t, sentence, lines[0])
+		}
+	})
+	t.Run("streams more changes than it may hold, and then gives the verdict", func(t *testing.T) {
+		const changes = 50_000
+		beforeClose, lines := table(t, changes)
+		assert.Greater(t, beforeClose, maxHeldBytes)
+		assert.Equal(t, sentence, lines[1+changes+1])
+	})
+}
+
+func TestSummaryRows(t *testing.T) {
+	t.Run("has one name for a cause that limits an HPA and an AutoScaler", func(t *testing.T) {
+		limitedBy := func(rules ...string) simulate.Summary {
+			s := simulate.Summary{Played: time.Hour, Limited: map[string]time.Duration{}}
+			for _, rule := range rules {
+				s.Limited[rule] = 6 * time.Minute
+			}
+			return s
+		}
+		rows := ruleRows(about(), []simulate.Summary{
+			limitedBy("AtMaxReplicas", "AtMinReplicas", "ScaleUpStepLimited", "ScaleDownStepLimited", "AllMetricsInvalid", "ScaleDownStabilized", "ScaleUpStabilized"),
+			limitedBy(hpa.ReasonTooMany, hpa.ReasonTooFew, hpa.ReasonUpLimit, hpa.ReasonDownLimit, hpa.ReasonNoMetric, hpa.ReasonDown, hpa.ReasonUp),
+		})
+		require.Len(t, rows, 7)
+		for _, r := range rows {
+			assert.Equal(t, []string{"6m (10%)", "6m (10%)"}, r.Texts, r.Label)
+		}
+	})
+}
+
+func TestFormatFloat(t *testing.T) {
+	for v, want := range map[float64]string{1e6: "1000000", 31536000: "31536000", 0.00001: "0.00001", 1e300: "1e+300", 900.5: "900.5"} {
+		assert.Equal(t, want, formatFloat(v))
+	}
 }

@@ -4,134 +4,155 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/human"
+	"example.com/platform/autoscale-operator/scaling"
 	"example.com/platform/autoscale-operator/scaling/simulate"
+	"example.com/platform/autoscale-operator/scaling/simulate/hpa"
 )
 
 // row has one statistic for each autoscaler.
 type row struct {
-	label string
-	texts []string
-	help  string
+	Label, Help string
+	Texts       []string
 }
 
 var statistics = []struct {
 	label, help string
-	text        func(s *simulate.Summary) string
+	// needsLoad leaves the statistic out for an AutoScaler without metrics.
+	needsLoad bool
+	text      func(s *simulate.Summary) string
 }{
-	{"played", "the recorded time", func(s *simulate.Summary) string { return s.Played.String() }},
-	{"replica-hours", "requested replicas over time", func(s *simulate.Summary) string { return fmt.Sprintf("%.1f", s.ReplicaHours()) }},
-	{"replicas", "on average, and from the lowest to the highest", func(s *simulate.Summary) string {
+	{"replayed", "length of the recording", false, func(s *simulate.Summary) string { return human.Duration(s.Played) }},
+	{"replica-hours", "requested replicas, added up over time", false, func(s *simulate.Summary) string { return fmt.Sprintf("%.1f", s.ReplicaHours()) }},
+	{"replicas", "average (lowest to highest)", false, func(s *simulate.Summary) string {
 		return fmt.Sprintf("%.1f (%d to %d)", s.Mean(), s.Lowest, s.Highest)
 	}},
-	{"over the need", "replica-hours requested beyond what the load needed", func(s *simulate.Summary) string {
+	{"spare replica-hours", "requested beyond what the load needed", true, func(s *simulate.Summary) string {
 		return replicaHours(s.ExcessSeconds, s.NeededSeconds)
 	}},
-	{"under-provisioned", "the time with fewer ready replicas than the load needed", func(s *simulate.Summary) string { return share(s.Under, s.Played) }},
-	{"missing capacity", "replica-hours that the load needed and that were not ready", func(s *simulate.Summary) string {
+	{"short of capacity", "time with fewer ready replicas than the load needed", true, func(s *simulate.Summary) string { return share(s.Under, s.Played) }},
+	{"missing replica-hours", "needed by the load, but not ready", true, func(s *simulate.Summary) string {
 		return replicaHours(s.MissingSeconds, s.NeededSeconds)
 	}},
-	{"worst shortfall", "when most were missing", worst},
-	{"load unknown", "the time without a valid value of the load", func(s *simulate.Summary) string { return share(s.Unknown, s.Played) }},
-	{"changes", "of the count", func(s *simulate.Summary) string {
+	{"worst shortage", "when the most replicas were missing", true, worstShortage},
+	{"load unknown", "time without a valid value", true, func(s *simulate.Summary) string { return share(s.Unknown, s.Played) }},
+	{"changes", "to the replica count", false, func(s *simulate.Summary) string {
 		return fmt.Sprintf("%d (%d up, %d down)", s.Ups+s.Downs, s.Ups, s.Downs)
 	}},
-	{"flaps", "changes reversed within " + simulate.FlapsWithin.String(), func(s *simulate.Summary) string { return fmt.Sprint(s.Flaps) }},
+	{"flaps", "changes reversed within " + human.Duration(simulate.FlapsWithin), false, func(s *simulate.Summary) string { return strconv.Itoa(s.Flaps) }},
 }
 
-// loadStatistics mean nothing for an AutoScaler without metrics.
-var loadStatistics = []string{"over the need", "under-provisioned", "missing capacity", "worst shortfall", "load unknown"}
-
-func worst(s *simulate.Summary) string {
+func worstShortage(s *simulate.Summary) string {
 	if s.Worst.Missing() <= 0 {
 		return "none"
 	}
-	return fmt.Sprintf("%d (%d of %d ready at %s)", s.Worst.Missing(), s.Worst.Ready, s.Worst.Needed, timestamp(s.Worst.At))
+	return fmt.Sprintf("%d of %d ready, %s", s.Worst.Ready, s.Worst.Needed, s.Worst.At.UTC().Format("Jan 2 15:04:05"))
 }
 
+// share formats a duration with its percentage of another.
 func share(part, of time.Duration) string {
 	if part == 0 {
 		return "0s"
 	}
-	return fmt.Sprintf("%s (%s)", part, percent(100*part.Seconds()/of.Seconds()))
+	return fmt.Sprintf("%s (%s)", human.Duration(part), human.Percent(100*part.Seconds()/of.Seconds()))
 }
 
 // replicaHours formats replica-seconds as hours and as a share of the needed ones.
 func replicaHours(seconds, needed float64) string {
 	text := fmt.Sprintf("%.1f", seconds/time.Hour.Seconds())
 	if seconds > 0 && needed > 0 {
-		text += " (" + percent(100*seconds/needed) + ")"
+		text += " (" + human.Percent(100*seconds/needed) + ")"
 	}
 	return text
 }
 
-// percent prints two significant digits and never rounds to 0% or 100%.
-func percent(v float64) string {
-	digits := 0
-	switch {
-	case v < 0.01:
-		return "<0.01%"
-	case v < 0.1:
-		digits = 3
-	case v < 1:
-		digits = 2
-	case v < 9.95 || v >= 99 && v < 99.9:
-		digits = 1
-	case v >= 99.9 && v < 100:
-		return ">99.9%"
-	}
-	return trimmed(v, digits) + "%"
-}
-
-// summaryRows returns the header, the statistics, and the time for which each rule limited the count.
-func summaryRows(s *Options, summaries []simulate.Summary) []row {
-	rows := []row{{label: "SUMMARY", texts: s.Autoscalers}}
-	for _, f := range statistics {
-		if len(s.Metrics) == 0 && slices.Contains(loadStatistics, f.label) {
+// summaryRows returns the statistics, and then the time for which each rule limited the count.
+func summaryRows(opts *Options, summaries []simulate.Summary) []row {
+	var rows []row
+	for _, statistic := range statistics {
+		if statistic.needsLoad && len(opts.Metrics) == 0 {
 			continue
 		}
-		r := row{label: f.label, help: f.help}
+		r := row{Label: statistic.label, Help: statistic.help}
 		for i := range summaries {
-			r.texts = append(r.texts, f.text(&summaries[i]))
+			r.Texts = append(r.Texts, statistic.text(&summaries[i]))
 		}
 		rows = append(rows, r)
 	}
-	rules := map[string]bool{}
+	return append(rows, ruleRows(opts, summaries)...)
+}
+
+func ruleRows(opts *Options, summaries []simulate.Summary) []row {
+	// limited has, for each rule, the time of each autoscaler.
+	limited := map[string][]time.Duration{}
 	for i := range summaries {
-		for rule := range summaries[i].Limited {
-			rules[rule] = true
+		for rule, duration := range summaries[i].Limited {
+			name := ruleName(opts, rule)
+			if limited[name] == nil {
+				limited[name] = make([]time.Duration, len(summaries))
+			}
+			limited[name][i] += duration
 		}
 	}
-	for _, rule := range slices.Sorted(maps.Keys(rules)) {
-		r := row{label: "limited by " + rule}
-		for i := range summaries {
-			r.texts = append(r.texts, share(summaries[i].Limited[rule], summaries[i].Played))
+	var rows []row
+	for _, name := range slices.Sorted(maps.Keys(limited)) {
+		r := row{Label: "limited by " + name}
+		if name == scaling.RuleIdle {
+			r.Label = "scaled to zero"
+		}
+		for i, duration := range limited[name] {
+			text := "-"
+			if duration > 0 {
+				text = share(duration, summaries[i].Played)
+			}
+			r.Texts = append(r.Texts, text)
 		}
 		rows = append(rows, r)
 	}
 	return rows
 }
 
-func summaryLine(name string, s *simulate.Summary) string {
-	parts := []string{
-		fmt.Sprintf("%.1f replica-hours", s.ReplicaHours()),
-		pluralize(s.Ups+s.Downs, "change"),
-		"short of replicas for " + share(s.Under, s.Played),
+// ruleName returns an AutoScaler's name for one of an HPA's reasons, so that a cause has one name in a
+// comparison. CSV and JSON keep the HPA's own.
+func ruleName(opts *Options, rule string) string {
+	switch rule {
+	case hpa.ReasonTooMany:
+		return scaling.RuleAtMaxReplicas
+	case hpa.ReasonTooFew:
+		return scaling.RuleAtMinReplicas
+	case hpa.ReasonUpLimit:
+		return scaling.RuleScaleUpStepLimited
+	case hpa.ReasonDownLimit:
+		return scaling.RuleScaleDownStepLimited
+	case hpa.ReasonNoMetric:
+		if len(opts.Metrics) > 1 {
+			return scaling.RuleSomeMetricsInvalid
+		}
+		return scaling.RuleAllMetricsInvalid
 	}
-	if s.MissingSeconds > 0 {
-		parts = append(parts, percent(100*s.MissingSeconds/s.NeededSeconds)+" of the capacity missing")
-	}
-	if s.Flaps > 0 {
-		parts = append(parts, pluralize(s.Flaps, "flap"))
-	}
-	return name + ": " + strings.Join(parts, ", ")
+	return rule
 }
 
-func pluralize(n int, of string) string {
-	if n != 1 {
-		of += "s"
+// summaryLine is the heading of an autoscaler's chart.
+func summaryLine(opts *Options, autoscaler int, s *simulate.Summary) string {
+	parts := []string{fmt.Sprintf("%.1f replica-hours", s.ReplicaHours())}
+	if len(opts.Metrics) > 0 {
+		parts = append(parts, shortage(s.Under))
 	}
-	return fmt.Sprintf("%d %s", n, of)
+	parts = append(parts, human.Count(s.Ups+s.Downs, "change"))
+	if s.Flaps > 0 {
+		parts = append(parts, human.Count(s.Flaps, "flap"))
+	}
+	return opts.Autoscalers[autoscaler] + ": " + strings.Join(parts, ", ")
+}
+
+func shortage(d time.Duration) string {
+	if d == 0 {
+		return "never short of capacity"
+	}
+	return "short of capacity for " + human.Duration(d)
 }
