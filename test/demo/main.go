@@ -46,13 +46,16 @@ func run(ctx context.Context) error {
 
 const day = "bin/replay -f test/demo/day,config/samples/metricprofile.yaml --load test/demo/day/load.csv --compare hpa"
 
-// replay plays a recorded day.
+// replay compares an AutoScaler with an HPA on a simulated day.
 func replay(ctx context.Context) error {
-	console.Title("A recorded day, played to an AutoScaler and to an HPA with the same target")
+	console.Title("A simulated day, replayed through an AutoScaler and an HPA")
 	if _, err := binaries.Checkout(ctx, os.Stdout, "./cmd/kubectl-autoscaler/replay"); err != nil {
 		return err
 	}
-	console.Say("The load doubles at 19:00, in a sale that the AutoScaler has in its schedule.")
+	console.Say(
+		"The load comes from a formula, and jumps at 19:00 for a sale. Both autoscalers have the same target,",
+		"bounds, tolerance and scale-down window. The AutoScaler also has a schedule for the sale.",
+	)
 	const page = "bin/demo.html"
 	if err := errors.Join(console.Show(ctx, day+" -o chart"), console.Show(ctx, day+" -o html > "+page)); err != nil {
 		return err
@@ -61,7 +64,7 @@ func replay(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	console.Verified("more in a browser: file://%s", absolute)
+	console.Verified("open the full report in a browser: file://%s", absolute)
 	return nil
 }
 

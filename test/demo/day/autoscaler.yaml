@@ -1,4 +1,5 @@
-# The policy of the recorded day: it knows of the sale at 19:00 and is ready before it.
+# The AutoScaler of the simulated day. Its tolerance and scale-down window are the defaults, which are an HPA's.
+# The difference is the schedule, which adds replicas before the sale at 19:00.
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:
@@ -14,9 +15,6 @@ spec:
     type: Prometheus
     metricProfileRef: order-service-total-qps
     targetPerReplica: "100"
-  behavior:
-    toleranceUp: "0"
-    toleranceDown: "0.1"
   schedules:
   - name: sale
     start: "55 18 * * *"
