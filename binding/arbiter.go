@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding/workload"
 )
 
 // GracePeriod is how long a claim made at admission is valid without a stored owner: the API
@@ -31,7 +32,7 @@ type ArbiterOptions struct {
 	Live   client.Reader
 	Writer client.Client
 	Clock  clock.PassiveClock
-	// Managers returns a *ManagerError if another replica manager scales a Deployment.
+	// Managers returns a *ManagerError if another replica manager scales a workload.
 	Managers interface {
 		FindLive(ctx context.Context, namespace, target string) error
 	}
@@ -44,12 +45,14 @@ type ArbiterOptions struct {
 	PreviousLeader func() PreviousLeader
 }
 
-// Claimant is an AutoScaler that asks for the replica count of a Deployment.
+// Claimant is an AutoScaler that asks for the replica count of a workload.
 type Claimant struct {
 	Namespace, Name string
 	UID             types.UID
-	// Target is the name of the Deployment.
+	// Target is the workload's key, which for a Deployment is its name.
 	Target string
+	// TargetAPIVersion is that of the AutoScaler's targetRef.
+	TargetAPIVersion string
 	// User is the user who requests the claim.
 	User string
 	// AtAdmission renews a claim that the AutoScaler already has if its stored spec has another
@@ -61,8 +64,13 @@ type Claimant struct {
 
 // NewClaimant returns the Claimant for an AutoScaler.
 func NewClaimant(a *v1alpha1.AutoScaler, user string) Claimant {
-	return Claimant{Namespace: a.Namespace, Name: a.Name, UID: a.UID, Target: a.Spec.TargetRef.Name, User: user}
+	return Claimant{
+		Namespace: a.Namespace, Name: a.Name, UID: a.UID, User: user,
+		Target: string(workload.KeyOf(a.Spec.TargetRef)), TargetAPIVersion: a.Spec.TargetRef.APIVersion,
+	}
 }
+
+func keyOf(b *v1alpha1.ScaleBinding) workload.Key { return workload.KeyOf(b.Spec.TargetRef) }
 
 // Check returns a *HeldError if Claim would return one. It writes nothing.
 func (a *Arbiter) Check(ctx context.Context, c Claimant) error {
@@ -83,7 +91,7 @@ func (a *Arbiter) CheckCached(ctx context.Context, cached client.Reader, c Claim
 // Claim makes c the owner of its target's replica count. It creates the ScaleBinding, or takes one
 // whose owner is gone. Another owner leads to a *HeldError. A repeated claim changes nothing.
 //
-// The first claim of a Deployment is one write and no read.
+// The first claim of a workload is one write and no read.
 func (a *Arbiter) Claim(ctx context.Context, c Claimant) (*v1alpha1.ScaleBinding, error) {
 	if !c.HasBinding {
 		b, err := a.create(ctx, c)
@@ -99,6 +107,10 @@ func (a *Arbiter) Claim(ctx context.Context, c Claimant) (*v1alpha1.ScaleBinding
 		}
 		if b == nil {
 			claimed, err = a.create(ctx, c)
+			return err
+		}
+		if string(keyOf(b)) != c.Target {
+			claimed, err = a.replace(ctx, b, c)
 			return err
 		}
 		if owns, err := a.owns(ctx, b, c); owns || err != nil {
@@ -132,7 +144,9 @@ func isWriteConflict(err error) bool {
 	return apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err)
 }
 
-func (a *Arbiter) get(ctx context.Context, namespace, name string) (*v1alpha1.ScaleBinding, error) {
+// get returns the binding with the name that a workload's would have. It may be another workload's.
+func (a *Arbiter) get(ctx context.Context, namespace, target string) (*v1alpha1.ScaleBinding, error) {
+	name := workload.Key(target).BindingName()
 	var b v1alpha1.ScaleBinding
 	err := a.Live.Get(ctx, types.NamespacedName{Namespace: namespace, Name: name}, &b)
 	switch {
@@ -151,15 +165,28 @@ func (a *Arbiter) get(ctx context.Context, namespace, name string) (*v1alpha1.Sc
 }
 
 func (a *Arbiter) create(ctx context.Context, c Claimant) (*v1alpha1.ScaleBinding, error) {
+	target := workload.Key(c.Target)
 	b := &v1alpha1.ScaleBinding{
-		ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace, Name: c.Target},
-		Spec:       v1alpha1.ScaleBindingSpec{TargetRef: v1alpha1.TargetReference{Name: c.Target}},
+		ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace, Name: target.BindingName()},
+		Spec:       v1alpha1.ScaleBindingSpec{TargetRef: target.Reference(c.TargetAPIVersion)},
 	}
 	a.setOwner(b, c)
 	if err := a.Writer.Create(ctx, b); err != nil {
 		return nil, err
 	}
 	return b, nil
+}
+
+// replace deletes another workload's binding of the same name, unless that is held, and creates c's.
+func (a *Arbiter) replace(ctx context.Context, other *v1alpha1.ScaleBinding, c Claimant) (*v1alpha1.ScaleBinding, error) {
+	if err := a.checkOwner(ctx, other, c); err != nil {
+		return nil, err
+	}
+	unchanged := client.Preconditions{UID: &other.UID, ResourceVersion: &other.ResourceVersion}
+	if err := a.Writer.Delete(ctx, other, unchanged); client.IgnoreNotFound(err) != nil {
+		return nil, err
+	}
+	return a.create(ctx, c)
 }
 
 func (a *Arbiter) take(ctx context.Context, b *v1alpha1.ScaleBinding, c Claimant) (*v1alpha1.ScaleBinding, error) {
@@ -178,9 +205,15 @@ func (a *Arbiter) take(ctx context.Context, b *v1alpha1.ScaleBinding, c Claimant
 }
 
 func (a *Arbiter) setOwner(b *v1alpha1.ScaleBinding, c Claimant) {
-	b.Spec = v1alpha1.ScaleBindingSpec{
-		TargetRef: b.Spec.TargetRef, Epoch: b.Spec.Epoch + 1, Guard: v1alpha1.GuardOpen, Predecessor: b.Spec.Predecessor,
-		OwnerRef: &v1alpha1.OwnerReference{Name: c.Name}, OwnerUID: c.UID,
-		ClaimedBy: c.User, ClaimedAt: new(metav1.NewTime(a.Clock.Now())),
+	b.Spec = nextEpoch(&b.Spec)
+	b.Spec.OwnerRef, b.Spec.OwnerUID = &v1alpha1.OwnerReference{Name: c.Name}, c.UID
+	b.Spec.ClaimedBy, b.Spec.ClaimedAt = c.User, new(metav1.NewTime(a.Clock.Now()))
+}
+
+// nextEpoch returns a free spec with what describes the workload rather than its owner.
+func nextEpoch(s *v1alpha1.ScaleBindingSpec) v1alpha1.ScaleBindingSpec {
+	return v1alpha1.ScaleBindingSpec{
+		TargetRef: s.TargetRef, Epoch: s.Epoch + 1, Guard: v1alpha1.GuardOpen,
+		Predecessor: s.Predecessor, Idle: s.Idle, IdledBy: s.IdledBy,
 	}
 }

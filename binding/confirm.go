@@ -17,12 +17,14 @@ type Ownership struct {
 	OwnerUID, TargetUID types.UID
 	// Epoch is the fencing token.
 	Epoch int64
+	// Idle is the binding's spec.idle, on which every write from or to 0 depends.
+	Idle bool
 }
 
 // OwnershipOf returns the ownership that a confirmed binding stands for.
 func OwnershipOf(b *v1alpha1.ScaleBinding) Ownership {
 	return Ownership{
-		Namespace: b.Namespace, Target: b.Spec.TargetRef.Name,
+		Namespace: b.Namespace, Target: string(keyOf(b)), Idle: b.Spec.Idle,
 		OwnerUID: b.Spec.OwnerUID, TargetUID: b.Spec.TargetUID, Epoch: b.Spec.Epoch,
 	}
 }
@@ -39,7 +41,7 @@ func (a *Arbiter) Verify(ctx context.Context, o Ownership) error {
 	return nil
 }
 
-// Confirm allows the owner to write the count of the Deployment with this UID, and sets the guard.
+// Confirm allows the owner to write the count of the workload with this UID, and sets the guard.
 // Before that it looks live for another replica manager, which may have been created after the
 // claim, and returns a *ManagerError if there is one. Right after a change of the leader it may return a
 // *TooEarlyError. The binding may come from a cache.
@@ -50,19 +52,33 @@ func (a *Arbiter) Confirm(ctx context.Context, b *v1alpha1.ScaleBinding, target 
 	if err := a.checkEarlierWrites(b); err != nil {
 		return nil, err
 	}
-	if err := a.Managers.FindLive(ctx, b.Namespace, b.Spec.TargetRef.Name); err != nil {
+	if err := a.Managers.FindLive(ctx, b.Namespace, string(keyOf(b))); err != nil {
 		return nil, err
 	}
 	reason := "confirmed"
 	if b.Spec.TargetUID != "" && b.Spec.TargetUID != target {
-		reason = "confirmed again: the Deployment was replaced"
+		reason = fmt.Sprintf("confirmed again: the %s was replaced", keyOf(b).Kind())
 	}
 	next := b.DeepCopy()
 	next.Spec.TargetUID = target
 	if b.Spec.TargetUID == "" && a.Departed != nil {
-		next.Spec.Predecessor = latestPredecessor(b.Spec.Predecessor, a.Departed(b.Namespace, b.Spec.TargetRef.Name))
+		next.Spec.Predecessor = latestPredecessor(b.Spec.Predecessor, a.Departed(b.Namespace, string(keyOf(b))))
 	}
 	return a.update(ctx, b, next, v1alpha1.PhaseHeld, guard, reason)
+}
+
+// SetIdle records whether a count of 0 is an AutoScaler's own. idledBy is the field manager whose 0 the
+// owner has adopted, if any.
+func (a *Arbiter) SetIdle(ctx context.Context, b *v1alpha1.ScaleBinding, idle bool, idledBy string) (*v1alpha1.ScaleBinding, error) {
+	if b.Spec.Idle == idle && b.Spec.IdledBy == idledBy {
+		return b, nil
+	}
+	next := b.DeepCopy()
+	next.Spec.Idle, next.Spec.IdledBy = idle, idledBy
+	if err := a.Writer.Update(ctx, next); err != nil {
+		return nil, err
+	}
+	return next, nil
 }
 
 // Update sets the phase and the guard of an owned binding. The reason is recorded if the phase
@@ -87,7 +103,8 @@ func (a *Arbiter) update(ctx context.Context, b, next *v1alpha1.ScaleBinding, ph
 }
 
 // ReleaseStale releases a binding if its owner still is the given one and no longer asks for the
-// Deployment. While the claim is in its grace period, it returns the rest of that.
+// workload. While the claim is in its grace period, it returns the rest of that. The target may also be
+// the name of the binding.
 func (a *Arbiter) ReleaseStale(ctx context.Context, namespace, target string, owner types.UID) (time.Duration, error) {
 	b, err := a.get(ctx, namespace, target)
 	switch {
@@ -107,8 +124,8 @@ func (a *Arbiter) ReleaseStale(ctx context.Context, namespace, target string, ow
 	if state == ownerPending {
 		return a.graceLeft(b), nil
 	}
-	reason := fmt.Sprintf("released: AutoScaler %s was deleted, or no longer asks for the Deployment", b.Spec.OwnerRef.Name)
-	b.Spec = v1alpha1.ScaleBindingSpec{TargetRef: b.Spec.TargetRef, Epoch: b.Spec.Epoch + 1, Guard: v1alpha1.GuardOpen, Predecessor: b.Spec.Predecessor}
+	reason := fmt.Sprintf("released: AutoScaler %s was deleted, or no longer asks for the %s", b.Spec.OwnerRef.Name, keyOf(b).Kind())
+	b.Spec = nextEpoch(&b.Spec)
 	if err := a.Writer.Update(ctx, b); err != nil {
 		return 0, err
 	}

@@ -3,12 +3,14 @@ package binding
 import (
 	"errors"
 	"fmt"
+
+	"example.com/platform/autoscale-operator/binding/workload"
 )
 
 // ErrOwnershipLost means that the owner of the replica count changed after a decision.
 var ErrOwnershipLost = errors.New("the owner of the replica count changed after the decision")
 
-// Conflict is a *HeldError or a *ManagerError: somebody else scales the Deployment.
+// Conflict is a *HeldError or a *ManagerError: somebody else scales the workload.
 type Conflict interface {
 	error
 	// Reason is the error without a solution.
@@ -22,27 +24,36 @@ type HeldError struct {
 	Pending bool
 	// Next: the count is free, but the holder was created earlier and will claim it.
 	Next bool
+	// Other is the key of the holder's workload if that is not Target, but its ScaleBinding has the same name.
+	Other string
 }
 
 // Reason implements Conflict.
 func (e *HeldError) Reason() string {
+	target := workload.Key(e.Target)
 	switch {
+	case e.Other != "":
+		return fmt.Sprintf("the ScaleBinding of %s would be named %q, like that of %s, which AutoScaler %q scales",
+			target.Describe(), target.BindingName(), workload.Key(e.Other).Describe(), e.Holder)
 	case e.Next:
-		return fmt.Sprintf("AutoScaler %q was created earlier and will scale Deployment %q", e.Holder, e.Target)
+		return fmt.Sprintf("AutoScaler %q was created earlier and will scale %s", e.Holder, target.Describe())
 	case e.Pending:
-		return fmt.Sprintf("AutoScaler %q is being created for Deployment %q", e.Holder, e.Target)
+		return fmt.Sprintf("AutoScaler %q is being created for %s", e.Holder, target.Describe())
 	}
-	return fmt.Sprintf("AutoScaler %q already scales Deployment %q", e.Holder, e.Target)
+	return fmt.Sprintf("AutoScaler %q already scales %s", e.Holder, target.Describe())
 }
 
 func (e *HeldError) Error() string {
+	if e.Other != "" {
+		return e.Reason() + "; rename one of the two workloads"
+	}
 	if e.Pending {
 		return e.Reason() + "; if that fails, try again in a minute"
 	}
 	return e.Reason() + solution(e.Namespace, "autoscaler", e.Holder)
 }
 
-// ManagerError reports another replica manager of a Deployment, such as an HPA.
+// ManagerError reports another replica manager of a workload, such as an HPA.
 type ManagerError struct {
 	Namespace, Target string
 	Kind, Name        string
@@ -54,7 +65,7 @@ type ManagerError struct {
 
 // Reason implements Conflict.
 func (e *ManagerError) Reason() string {
-	return fmt.Sprintf("%s %q already scales Deployment %q", e.Kind, e.Name, e.Target)
+	return fmt.Sprintf("%s %q already scales %s", e.Kind, e.Name, workload.Key(e.Target).Describe())
 }
 
 func (e *ManagerError) Error() string {
@@ -66,6 +77,12 @@ func (e *ManagerError) Error() string {
 
 func solution(namespace, resource, name string) string {
 	return fmt.Sprintf("; delete it first (kubectl -n %s delete %s %s), or set dryRun to compare both", namespace, resource, name)
+}
+
+// qualified names a workload in an error for the log.
+func qualified(namespace, target string) string {
+	key := workload.Key(target)
+	return fmt.Sprintf("%s %s/%s", key.Kind(), namespace, key.Name())
 }
 
 // InvalidBindingError reports a ScaleBinding that was changed by hand and cannot be used.

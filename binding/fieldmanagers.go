@@ -1,35 +1,20 @@
 package binding
 
 import (
-	"slices"
-	"strings"
-
-	appsv1 "k8s.io/api/apps/v1"
+	appsv1 "k8s.io/api/apps/v1" //nolint:depguard // a released signature names the type
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"example.com/platform/autoscale-operator/binding/workload"
 )
 
-var replicasPath = fieldpath.MakePathOrDie("spec", "replicas")
-
-// OwnsReplicas reports whether an entry of a Deployment's managedFields owns spec.replicas.
+// OwnsReplicas reports whether an entry of a Deployment's managedFields owns spec.replicas. For any kind,
+// use [workload.Kind.OwnsReplicas].
 func OwnsReplicas(entry *metav1.ManagedFieldsEntry) bool {
-	if entry.FieldsV1 == nil || !strings.Contains(entry.FieldsV1.GetRawString(), `"f:replicas"`) {
-		return false // most entries need not be parsed
-	}
-	var set fieldpath.Set
-	err := set.FromJSON(entry.FieldsV1.GetRawReader())
-	return err == nil && set.Has(replicasPath)
+	return workload.Deployment.OwnsReplicas(entry)
 }
 
-// ReplicaManagers returns the field managers that own a Deployment's spec.replicas, sorted. There
-// are several if all applied the same count.
+// ReplicaManagers returns the field managers that own a Deployment's spec.replicas, sorted. For any kind,
+// use [workload.Workload.FieldManagers].
 func ReplicaManagers(d *appsv1.Deployment) []string {
-	var names []string
-	for i := range d.ManagedFields {
-		if OwnsReplicas(&d.ManagedFields[i]) {
-			names = append(names, d.ManagedFields[i].Manager)
-		}
-	}
-	slices.Sort(names)
-	return slices.Compact(names)
+	return (&workload.Workload{Object: d, Kind: workload.Deployment}).FieldManagers()
 }

@@ -6,15 +6,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding/workload"
 )
 
 // Indexes that controller and webhook look up.
 const (
-	// AutoScalerTarget indexes AutoScalers by Deployment.
+	// AutoScalerTarget indexes AutoScalers by workload.Key.
 	AutoScalerTarget = "binding.autoscalerTarget"
 	// AutoScalerProfile indexes AutoScalers by MetricProfile.
 	AutoScalerProfile = "binding.autoscalerProfile"
-	// ManagerTarget indexes other replica managers by Deployment.
+	// ManagerTarget indexes other replica managers by workload.Key.
 	ManagerTarget = "binding.managerTarget"
 )
 
@@ -24,7 +25,7 @@ func IndexAutoScaler(obj client.Object) []string {
 	if !ok || a.DecodeError != "" {
 		return nil
 	}
-	return []string{a.Spec.TargetRef.Name}
+	return []string{string(workload.KeyOf(a.Spec.TargetRef))}
 }
 
 // IndexProfiles is the function of the index AutoScalerProfile.
@@ -50,8 +51,9 @@ func IndexHPA(obj client.Object) []string {
 		return nil
 	}
 	ref := hpa.Spec.ScaleTargetRef
-	if gv, err := schema.ParseGroupVersion(ref.APIVersion); err != nil || !isDeployment(gv.Group, ref.Kind) {
+	gv, err := schema.ParseGroupVersion(ref.APIVersion)
+	if err != nil {
 		return nil
 	}
-	return []string{ref.Name}
+	return []string{string(workload.NewKey(gv.WithKind(ref.Kind).GroupKind(), ref.Name))}
 }

@@ -41,7 +41,7 @@ type Managers struct {
 	kinds []*managerKind
 	// reported are the objects whose targets are invalid and were logged.
 	reported *lru.Cache
-	// departed has the last *ManagerError of each Deployment whose manager is gone.
+	// departed has the last *ManagerError of each workload whose manager is gone.
 	departed *utilcache.LRUExpireCache
 	// notServed has the kinds that discovery has just not found.
 	notServed *utilcache.LRUExpireCache
@@ -93,7 +93,7 @@ type managerKind struct {
 	schema.GroupVersionKind
 	resource string
 	newList  func() client.ObjectList
-	// targets returns the Deployments that an object scales.
+	// targets returns the workloads that an object scales.
 	targets func(ctx context.Context, obj client.Object) ([]string, error)
 
 	// cached is nil until there is a cache of the kind.
@@ -103,7 +103,7 @@ type managerKind struct {
 	absent bool
 }
 
-// Find returns a *ManagerError when the caches have another replica manager of the Deployment,
+// Find returns a *ManagerError when the caches have another replica manager of the workload,
 // unless it is being deleted. Kinds without a synced cache are listed live.
 func (m *Managers) Find(ctx context.Context, namespace, target string) error {
 	return m.first(func(k *managerKind) (*ManagerError, error) {
@@ -118,7 +118,7 @@ func (m *Managers) Find(ctx context.Context, namespace, target string) error {
 		}
 		list := k.newList()
 		if err := cached.List(ctx, list, client.InNamespace(namespace), client.MatchingFields{ManagerTarget: target}); err != nil {
-			return nil, fmt.Errorf("looking up %s of Deployment %s/%s: %w", k.resource, namespace, target, err)
+			return nil, fmt.Errorf("looking up %s of %s: %w", k.resource, qualified(namespace, target), err)
 		}
 		var found *ManagerError
 		err := meta.EachListItem(list, func(item runtime.Object) error {
@@ -161,13 +161,17 @@ func (m *Managers) findLive(ctx context.Context, k *managerKind, namespace, targ
 		}
 		return found == nil
 	})
+	if apierrors.IsForbidden(err) && slices.Contains(optionalManagers, k.resource) {
+		m.notServed.Add(k, nil, m.options.Interval) // the failing watch logs it
+		return nil, nil
+	}
 	if err != nil {
-		err = fmt.Errorf("looking up %s of Deployment %s/%s: %w", k.resource, namespace, target, err)
+		err = fmt.Errorf("looking up %s of %s: %w", k.resource, qualified(namespace, target), err)
 	}
 	return found, err
 }
 
-// EachLive calls f for each Deployment of each replica manager in a namespace, or in all. The
+// EachLive calls f for each workload of each replica manager in a namespace, or in all. The
 // error has the kinds that could not be listed.
 func (m *Managers) EachLive(ctx context.Context, namespace string, f func(*ManagerError)) error {
 	var errs []error
@@ -204,7 +208,7 @@ func (m *Managers) eachLive(ctx context.Context, k *managerKind, namespace strin
 	return err
 }
 
-// Conflicts returns an error for each Deployment that an object scales, and the position of its
+// Conflicts returns an error for each workload that an object scales, and the position of its
 // kind in the order of Find; -1 if the object is no replica manager.
 func (m *Managers) Conflicts(ctx context.Context, obj client.Object) (order int, conflicts []*ManagerError, err error) {
 	order = m.Order(obj.GetObjectKind().GroupVersionKind().GroupKind())
@@ -232,7 +236,7 @@ func (k *managerKind) conflict(obj client.Object, target string) *ManagerError {
 	return e
 }
 
-// targetsOf returns the Deployments that an object scales. An object with invalid targets must
+// targetsOf returns the workloads that an object scales. An object with invalid targets must
 // not block others, so it is only logged, once for each generation.
 func (m *Managers) targetsOf(ctx context.Context, k *managerKind, obj client.Object) []string {
 	names, err := k.targets(ctx, obj)

@@ -2,13 +2,9 @@ package binding
 
 import (
 	"context"
-	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/apimachinery/pkg/util/wait"
@@ -17,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
+	"example.com/platform/autoscale-operator/binding/internal/optional"
 	"example.com/platform/autoscale-operator/expr"
 )
 
@@ -28,12 +25,12 @@ func registeredKind(config *ManagerConfig, program *expr.Program) *managerKind {
 		return list
 	}
 	k.targets = func(ctx context.Context, obj client.Object) ([]string, error) {
-		return deploymentsOf(ctx, program, obj.(*unstructured.Unstructured))
+		return workloadsOf(ctx, program, obj.(*unstructured.Unstructured))
 	}
 	return k
 }
 
-// OnChange calls f for each Deployment that a registered manager starts or stops scaling. f must
+// OnChange calls f for each workload that a registered manager starts or stops scaling. f must
 // not block. HorizontalPodAutoscalers are not included.
 func (m *Managers) OnChange(f func(namespace, target string)) {
 	m.mu.Lock()
@@ -49,13 +46,7 @@ func (m *Managers) NeedLeaderElection() bool { return false }
 func (m *Managers) Start(ctx context.Context) error {
 	options := m.options.Cache
 	options.DefaultTransform = func(obj any) (any, error) { return m.reduce(ctx, obj) }
-	options.NewInformer = newInformer
-	options.DefaultWatchErrorHandler = func(ctx context.Context, r *toolscache.Reflector, err error) {
-		if !apierrors.IsNotFound(err) { // the kind was uninstalled
-			toolscache.DefaultWatchErrorHandler(ctx, r, err)
-		}
-	}
-	objects, err := cache.New(m.options.Config, options)
+	objects, err := optional.NewCache(m.options.Config, options)
 	if err != nil {
 		return err
 	}
@@ -67,21 +58,6 @@ func (m *Managers) Start(ctx context.Context) error {
 		}
 	}, m.options.Interval)
 	return objects.Start(ctx)
-}
-
-// newInformer returns an informer that forgets its objects once their kind is uninstalled.
-func newInformer(from toolscache.ListerWatcher, obj runtime.Object, resync time.Duration, indexers toolscache.Indexers) toolscache.SharedIndexInformer {
-	source := toolscache.ToListerWatcherWithContext(from)
-	return toolscache.NewSharedIndexInformer(&toolscache.ListWatch{
-		ListWithContextFunc: func(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
-			list, err := source.ListWithContext(ctx, o)
-			if apierrors.IsNotFound(err) {
-				return &metav1.List{}, nil
-			}
-			return list, err
-		},
-		WatchFuncWithContext: source.WatchWithContext,
-	}, obj, resync, indexers)
 }
 
 // watch fills the cache of a kind if it is installed.
@@ -121,8 +97,8 @@ func (m *Managers) watch(ctx context.Context, k *managerKind, objects cache.Cach
 	}
 }
 
-// reducedField has the Deployments that a cached object scales.
-const reducedField = "autoscale.example.com/deployments"
+// reducedField has the workloads that a cached object scales.
+const reducedField = "autoscale.example.com/workloads"
 
 // reduce keeps of an object what Find needs: a cluster's ScaledObjects are large.
 func (m *Managers) reduce(ctx context.Context, obj any) (any, error) {

@@ -15,7 +15,7 @@ import (
 // objectVariable is the variable of a targets expression.
 const objectVariable = "object"
 
-// ManagerConfig registers a kind whose objects scale Deployments of their namespace.
+// ManagerConfig registers a kind whose objects scale workloads of their namespace.
 type ManagerConfig struct {
 	Group   string `yaml:"group"`
 	Version string `yaml:"version"`
@@ -24,14 +24,15 @@ type ManagerConfig struct {
 	Kind     string `yaml:"kind"`
 	// Targets is a CEL expression over the variable "object", one object of the kind. Its result
 	// is a list of maps, one for each target, with string values for the keys "kind", "name", and
-	// "apiVersion" or "group". Targets of other kinds than Deployment are ignored.
+	// "apiVersion" or "group".
 	Targets string `yaml:"targets"`
 }
 
 // DefaultManagers are registered unless the configuration has a list.
 //
 // A paused ScaledObject counts, because KEDA keeps the paused replica count or resumes without
-// notice. A WatermarkPodAutoscaler with dryRun does not.
+// notice. A WatermarkPodAutoscaler with dryRun does not, nor does a DatadogPodAutoscaler that only previews
+// or only scales vertically. A Rollout counts for the Deployment in its workloadRef if it scales that down.
 func DefaultManagers() []ManagerConfig {
 	return []ManagerConfig{
 		{
@@ -47,8 +48,26 @@ func DefaultManagers() []ManagerConfig {
 				`[{"apiVersion": object.spec.scaleTargetRef.?apiVersion.orValue(""), ` +
 				`"kind": object.spec.scaleTargetRef.kind, "name": object.spec.scaleTargetRef.name}]`,
 		},
+		{
+			Group: "datadoghq.com", Version: "v1alpha2", Resource: "datadogpodautoscalers", Kind: "DatadogPodAutoscaler",
+			Targets: `object.spec.?applyPolicy.?mode.orValue("") == "Preview" || ` +
+				`object.spec.?applyPolicy.?scaleUp.?strategy.orValue("") == "Disabled" && ` +
+				`object.spec.?applyPolicy.?scaleDown.?strategy.orValue("") == "Disabled" ? [] : ` +
+				`[{"apiVersion": object.spec.targetRef.?apiVersion.orValue(""), ` +
+				`"kind": object.spec.targetRef.kind, "name": object.spec.targetRef.name}]`,
+		},
+		{
+			Group: "argoproj.io", Version: "v1alpha1", Resource: "rollouts", Kind: "Rollout",
+			Targets: `object.spec.?workloadRef.?scaleDown.orValue("") in ["onsuccess", "progressively"] ? ` +
+				`[{"apiVersion": object.spec.workloadRef.?apiVersion.orValue(""), ` +
+				`"kind": object.spec.workloadRef.kind, "name": object.spec.workloadRef.name}] : []`,
+		},
 	}
 }
+
+// optionalManagers are skipped if the operator may not list them. Roles that were written for a release
+// lack them, and would otherwise block every new claim after an upgrade.
+var optionalManagers = []string{"datadogpodautoscalers.datadoghq.com", "rollouts.argoproj.io"}
 
 // compileManagers validates the registered kinds and compiles their targets.
 func compileManagers(configs []ManagerConfig) ([]*expr.Program, error) {

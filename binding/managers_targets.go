@@ -10,17 +10,13 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/expr"
 )
 
-// isDeployment accepts the old groups of Deployments too, because other replica managers do.
-func isDeployment(group, kind string) bool {
-	return kind == "Deployment" && slices.Contains([]string{"apps", "extensions", ""}, group)
-}
-
-// deploymentsOf returns the names of the Deployments that an object scales, sorted. The error is the
+// workloadsOf returns the keys of the workloads that an object scales, sorted. The error is the
 // first invalid target; the others are returned all the same.
-func deploymentsOf(ctx context.Context, targets *expr.Program, obj *unstructured.Unstructured) ([]string, error) {
+func workloadsOf(ctx context.Context, targets *expr.Program, obj *unstructured.Unstructured) ([]string, error) {
 	if obj.GetDeletionTimestamp() != nil {
 		return nil, nil
 	}
@@ -30,7 +26,7 @@ func deploymentsOf(ctx context.Context, targets *expr.Program, obj *unstructured
 	}
 	var names []string
 	for i, target := range value.([]any) {
-		name, invalid := deploymentName(target)
+		name, invalid := targetKey(target)
 		if invalid != nil && err == nil {
 			err = fmt.Errorf("targets[%d]: %w", i, invalid)
 		}
@@ -42,8 +38,7 @@ func deploymentsOf(ctx context.Context, targets *expr.Program, obj *unstructured
 	return slices.Compact(names), err
 }
 
-// deploymentName is empty for a target that is no Deployment.
-func deploymentName(target any) (string, error) {
+func targetKey(target any) (string, error) {
 	fields, ok := target.(map[string]any)
 	if !ok {
 		return "", fmt.Errorf("is a %T, not a map", target)
@@ -66,8 +61,6 @@ func deploymentName(target any) (string, error) {
 		}
 		group = gv.Group
 	}
-	if !isDeployment(group, text["kind"]) {
-		return "", nil
-	}
-	return strings.Clone(text["name"]), nil // not a part of a large string
+	key := workload.NewKey(schema.GroupKind{Group: group, Kind: text["kind"]}, text["name"])
+	return strings.Clone(string(key)), nil // not a part of a large string
 }

@@ -61,7 +61,7 @@ func TestTheDeploymentsThatAManagerScales(t *testing.T) {
 		"a WatermarkPodAutoscaler of a Rollout":                       {wpa, "{scaleTargetRef: {name: web, kind: Rollout, apiVersion: argoproj.io/v1alpha1}}", nil},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got, err := deploymentsOf(t.Context(), program(t, tc.kind), object(t, "spec: "+tc.spec))
+			got, err := workloadsOf(t.Context(), program(t, tc.kind), object(t, "spec: "+tc.spec))
 			require.NoError(t, err)
 			assert.Equal(t, tc.want, got)
 		})
@@ -71,7 +71,7 @@ func TestTheDeploymentsThatAManagerScales(t *testing.T) {
 func TestAPausedScaledObjectStillIsAManager(t *testing.T) {
 	for _, annotation := range []string{`autoscaling.keda.sh/paused: "true"`, `autoscaling.keda.sh/paused-replicas: "3"`} {
 		obj := object(t, "metadata: {annotations: {"+annotation+"}}\nspec: {scaleTargetRef: {name: web}}")
-		got, err := deploymentsOf(t.Context(), program(t, "ScaledObject"), obj)
+		got, err := workloadsOf(t.Context(), program(t, "ScaledObject"), obj)
 		require.NoError(t, err)
 		assert.Equal(t, []string{"web"}, got, annotation)
 	}
@@ -79,14 +79,14 @@ func TestAPausedScaledObjectStillIsAManager(t *testing.T) {
 
 func TestAManagerThatIsBeingDeletedScalesNothing(t *testing.T) {
 	obj := object(t, `{metadata: {deletionTimestamp: "2026-11-30T10:00:00Z"}, spec: {scaleTargetRef: {name: web}}}`)
-	got, err := deploymentsOf(t.Context(), program(t, "ScaledObject"), obj)
+	got, err := workloadsOf(t.Context(), program(t, "ScaledObject"), obj)
 	require.NoError(t, err)
 	assert.Empty(t, got)
 }
 
 func TestAManagerOfSeveralDeployments(t *testing.T) {
 	p := program(t, "object.spec.targets")
-	got, err := deploymentsOf(t.Context(), p, object(t, `{spec: {targets: [
+	got, err := workloadsOf(t.Context(), p, object(t, `{spec: {targets: [
 		{group: apps, kind: Deployment, name: worker}, {kind: Deployment, name: web}, {group: apps, kind: StatefulSet, name: db},
 		{apiVersion: apps/v1, kind: Deployment, name: web}, {group: example.com, apiVersion: apps/v1, kind: Deployment, name: other}]}}`))
 	require.NoError(t, err)
@@ -123,7 +123,7 @@ func TestWhatAHostileObjectSaysIsLeftOut(t *testing.T) {
 		}}, []string{"web"}, "targets[0]: has no kind or no name"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got, err := deploymentsOf(t.Context(), program(t, tc.targets), &unstructured.Unstructured{Object: tc.obj})
+			got, err := workloadsOf(t.Context(), program(t, tc.targets), &unstructured.Unstructured{Object: tc.obj})
 			require.ErrorContains(t, err, tc.message)
 			assert.Equal(t, tc.want, got)
 			assert.Less(t, len(err.Error()), 2000, "no hostile text in the log")
@@ -135,7 +135,7 @@ func targetRef(ref map[string]any) map[string]any {
 	return map[string]any{"spec": map[string]any{"scaleTargetRef": ref}}
 }
 
-// What deploymentsOf gives is, for any list of targets, what reading the list one by
+// What workloadsOf gives is, for any list of targets, what reading the list one by
 // one gives.
 func TestTargetsAreReadOneByOne(t *testing.T) {
 	p := program(t, "object.list")
@@ -158,7 +158,7 @@ func TestTargetsAreReadOneByOne(t *testing.T) {
 	})
 	rapid.Check(t, func(rt *rapid.T) {
 		list := rapid.SliceOfN(target, 0, 20).Draw(rt, "targets")
-		got, err := deploymentsOf(t.Context(), p, &unstructured.Unstructured{Object: map[string]any{"list": list}})
+		got, err := workloadsOf(t.Context(), p, &unstructured.Unstructured{Object: map[string]any{"list": list}})
 		var want []string
 		bad := false
 		for _, entry := range list {
@@ -201,7 +201,7 @@ func FuzzAnyObjectHasTargetsOrAnError(f *testing.F) {
 			t.Skip()
 		}
 		for _, p := range programs {
-			names, err := deploymentsOf(t.Context(), p, &unstructured.Unstructured{Object: obj})
+			names, err := workloadsOf(t.Context(), p, &unstructured.Unstructured{Object: obj})
 			if err != nil {
 				assert.Empty(t, names, "each of these has one target at most")
 			}

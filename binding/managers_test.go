@@ -192,6 +192,13 @@ func TestACanceledLookupIsAnError(t *testing.T) {
 }
 
 func TestFindLive(t *testing.T) {
+	t.Run("skips a forbidden kind only if a release's roles lack it", func(t *testing.T) {
+		forbidden := apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("no role"))
+		m := newManagers(t, map[string]error{"RolloutList": forbidden, "DatadogPodAutoscalerList": forbidden})
+		require.NoError(t, m.FindLive(t.Context(), "shop", "web"))
+		m = newManagers(t, map[string]error{"ScaledObjectList": forbidden})
+		assert.ErrorIs(t, m.FindLive(t.Context(), "shop", "web"), forbidden)
+	})
 	t.Run("asks for a kind that is not installed once per second", func(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			failing := map[string]error{"ScaledObjectList": &meta.NoKindMatchError{}}

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding/workload"
 )
 
 // checkOwner returns a *HeldError unless c may take the binding.
@@ -23,17 +24,21 @@ func (a *Arbiter) checkOwner(ctx context.Context, b *v1alpha1.ScaleBinding, c Cl
 	if err != nil || state == ownerGone || sameName {
 		return err
 	}
-	return &HeldError{Namespace: c.Namespace, Target: c.Target, Holder: b.Spec.OwnerRef.Name, Pending: state == ownerPending}
+	held := &HeldError{Namespace: c.Namespace, Target: c.Target, Holder: b.Spec.OwnerRef.Name, Pending: state == ownerPending}
+	if other := string(keyOf(b)); other != c.Target {
+		held.Other = other
+	}
+	return held
 }
 
 type ownerState int
 
 const (
-	// ownerGone: the owner was deleted, or does not ask for the Deployment.
+	// ownerGone: the owner was deleted, or does not ask for the workload.
 	ownerGone ownerState = iota
 	// ownerPending: the owner is not stored yet, and the claim is in its grace period.
 	ownerPending
-	// ownerAlive: the owner is stored and asks for the Deployment.
+	// ownerAlive: the owner is stored and asks for the workload.
 	ownerAlive
 )
 
@@ -49,12 +54,12 @@ func (a *Arbiter) ownerState(ctx context.Context, b *v1alpha1.ScaleBinding, clai
 	case apierrors.IsNotFound(err):
 		return a.pendingOrGone(b), nil
 	case err != nil:
-		return ownerAlive, fmt.Errorf("reading AutoScaler %s, which owns Deployment %s: %w", key, b.Spec.TargetRef.Name, err)
+		return ownerAlive, fmt.Errorf("reading AutoScaler %s, which owns %s: %w", key, keyOf(b).Describe(), err)
 	case owner.UID == claimant, owner.DeletionTimestamp != nil:
 		return ownerGone, nil
 	case owner.DecodeError != "":
 		return ownerAlive, nil
-	case owner.Spec.DryRun || owner.Spec.TargetRef.Name != b.Spec.TargetRef.Name:
+	case owner.Spec.DryRun || workload.KeyOf(owner.Spec.TargetRef) != keyOf(b):
 		if !isOwner {
 			return ownerGone, nil // the owner cannot be stored any more, because its name is taken
 		}

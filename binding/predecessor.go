@@ -15,7 +15,7 @@ import (
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 )
 
-// A binding names the replica manager that scaled the Deployment before an AutoScaler did. The guard
+// A binding names the replica manager that scaled the workload before an AutoScaler did. The guard
 // admits that one again, so that the change that replaced it can be rolled back. Either the AutoScaler
 // has waited for it, or it was deleted shortly before.
 
@@ -32,7 +32,7 @@ func (a *Arbiter) Yield(ctx context.Context, b *v1alpha1.ScaleBinding, to *Manag
 	if b.Spec.TargetUID == "" { // the owner has not taken over yet
 		next.Spec.Predecessor = latestPredecessor(b.Spec.Predecessor, to)
 	}
-	return a.update(ctx, b, next, v1alpha1.PhaseContended, v1alpha1.GuardOpen, fmt.Sprintf("%s %s targets the Deployment too", to.Kind, to.Name))
+	return a.update(ctx, b, next, v1alpha1.PhaseContended, v1alpha1.GuardOpen, fmt.Sprintf("%s %s targets the %s too", to.Kind, to.Name, keyOf(b).Kind()))
 }
 
 // latestPredecessor returns the predecessor after a manager was seen, which may be nil. An HPA that
@@ -46,7 +46,7 @@ func latestPredecessor(known *v1alpha1.ManagerReference, seen *ManagerError) *v1
 
 func (e *ManagerError) isCreatedHPA() bool { return e.Kind == HPAKind && e.CreatedBy != "" }
 
-// Departed returns the replica manager that stopped scaling a Deployment within the last hour, or nil.
+// Departed returns the replica manager that stopped scaling a workload within the last hour, or nil.
 func (m *Managers) Departed(namespace, target string) *ManagerError {
 	value, _ := m.departed.Get(types.NamespacedName{Namespace: namespace, Name: target})
 	manager, _ := value.(*ManagerError)
@@ -63,7 +63,7 @@ func (m *Managers) WatchHPAs(ctx context.Context, informers cache.Informers) err
 	return err
 }
 
-// departureHandler notes the Deployments that an object of a kind stops scaling.
+// departureHandler notes the workloads that an object of a kind stops scaling.
 func (m *Managers) departureHandler(k *managerKind, targets func(client.Object) []string) toolscache.ResourceEventHandler {
 	depart := func(obj client.Object, remaining []string) {
 		for _, target := range targets(obj) {

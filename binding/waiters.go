@@ -9,9 +9,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding/workload"
 )
 
-// MaxPerTarget is the largest number of AutoScalers of one Deployment: an owner, its successor and
+// MaxPerTarget is the largest number of AutoScalers of one workload: an owner, its successor and
 // some dry runs. Each evaluation reads the others.
 const MaxPerTarget = 10
 
@@ -23,7 +24,7 @@ func (a *Arbiter) IsCandidate(s *v1alpha1.AutoScaler) bool {
 // WaitsBefore reports whether another AutoScaler is to own the target of s before s does. The older
 // one is first; one that is not stored yet is last.
 func (a *Arbiter) WaitsBefore(other, s *v1alpha1.AutoScaler) bool {
-	return other.UID != s.UID && other.Spec.TargetRef.Name == s.Spec.TargetRef.Name && byAge(*other, *s) < 0 && a.IsCandidate(other)
+	return other.UID != s.UID && workload.KeyOf(other.Spec.TargetRef) == workload.KeyOf(s.Spec.TargetRef) && byAge(*other, *s) < 0 && a.IsCandidate(other)
 }
 
 func byAge(a, b v1alpha1.AutoScaler) int {
@@ -37,9 +38,9 @@ func byAge(a, b v1alpha1.AutoScaler) int {
 // candidates by the index AutoScalerTarget of a cache and reads them live until one is confirmed.
 func (a *Arbiter) WaiterBefore(ctx context.Context, cached client.Reader, s *v1alpha1.AutoScaler) (*v1alpha1.AutoScaler, error) {
 	var list v1alpha1.AutoScalerList
-	target := s.Spec.TargetRef.Name
+	target := string(workload.KeyOf(s.Spec.TargetRef))
 	if err := cached.List(ctx, &list, client.InNamespace(s.Namespace), client.MatchingFields{AutoScalerTarget: target}); err != nil {
-		return nil, fmt.Errorf("looking up the AutoScalers of Deployment %s/%s: %w", s.Namespace, target, err)
+		return nil, fmt.Errorf("looking up the AutoScalers of %s: %w", qualified(s.Namespace, target), err)
 	}
 	slices.SortFunc(list.Items, byAge)
 	for i := range list.Items {

@@ -14,6 +14,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
 )
 
 // claim is the AutoScaler's right to write the replica count.
@@ -68,7 +69,7 @@ func (r *Reconciler) confirm(ctx context.Context, e *evaluation) (err error) {
 			return err
 		}
 	}
-	err = r.Managers.Find(ctx, e.target.key.Namespace, e.target.key.Name)
+	err = r.Managers.Find(ctx, e.autoScaler.Namespace, string(e.workload()))
 	if manager := (*binding.ManagerError)(nil); err != nil && !errors.As(err, &manager) && c.binding.Confirmed(e.target.uid) {
 		// A failed lookup does not end a confirmed claim.
 		c.managersUnknown, err = err, nil
@@ -76,7 +77,7 @@ func (r *Reconciler) confirm(ctx context.Context, e *evaluation) (err error) {
 	if err != nil {
 		return err
 	}
-	defer r.locks.lock(e.target.key)()
+	defer r.locks.lock(e.bindingName())()
 	ctx, cancel := context.WithTimeout(ctx, claimDeadline)
 	defer cancel()
 	confirmed, err := r.Arbiter.Confirm(ctx, c.binding, e.target.uid, e.guard())
@@ -97,11 +98,11 @@ func (e *evaluation) guard() v1alpha1.GuardState {
 // ownBinding returns the ScaleBinding that names this AutoScaler, and claims it if none does.
 // A cached one is enough, because the write itself verifies it live.
 func (r *Reconciler) ownBinding(ctx context.Context, e *evaluation) (*v1alpha1.ScaleBinding, error) {
-	cached, err := r.cachedBinding(ctx, e.target.key)
+	cached, err := r.cachedBinding(ctx, e.bindingName())
 	switch {
 	case err != nil:
 		return nil, err
-	case cached != nil && cached.Spec.OwnerUID == e.autoScaler.UID:
+	case cached != nil && cached.Spec.OwnerUID == e.autoScaler.UID && isFor(cached, e.workload()):
 		return cached, nil
 	}
 	c := binding.NewClaimant(e.autoScaler, FieldManager)
@@ -125,9 +126,9 @@ func (r *Reconciler) ownBinding(ctx context.Context, e *evaluation) (*v1alpha1.S
 
 // cachedBinding returns nil where there is no readable binding. The live read reports what is
 // wrong with one.
-func (r *Reconciler) cachedBinding(ctx context.Context, target types.NamespacedName) (*v1alpha1.ScaleBinding, error) {
+func (r *Reconciler) cachedBinding(ctx context.Context, name types.NamespacedName) (*v1alpha1.ScaleBinding, error) {
 	var b v1alpha1.ScaleBinding
-	err := r.Client.Get(ctx, target, &b)
+	err := r.Client.Get(ctx, name, &b)
 	if apierrors.IsNotFound(err) || err == nil && b.DecodeError != "" {
 		return nil, nil
 	}
@@ -138,7 +139,7 @@ func (r *Reconciler) cachedBinding(ctx context.Context, target types.NamespacedN
 func (r *Reconciler) updateBinding(ctx context.Context, e *evaluation) error {
 	switch {
 	case e.target.missing != "":
-		return r.openGuard(ctx, e.autoScaler, v1alpha1.PhaseOrphaned, "there is no Deployment to own")
+		return r.openGuard(ctx, e.autoScaler, v1alpha1.PhaseOrphaned, fmt.Sprintf("there is no %s to own", e.workload().Kind()))
 	case e.specError != nil && e.paused():
 		return r.openGuard(ctx, e.autoScaler, "", "")
 	case e.claim.ownership == nil:
@@ -160,7 +161,7 @@ func (r *Reconciler) openGuard(ctx context.Context, a *v1alpha1.AutoScaler, phas
 	}
 	for i := range owned {
 		b := &owned[i]
-		if b.DecodeError != "" || b.Spec.OwnerUID != a.UID || b.Name != a.Spec.TargetRef.Name || a.Spec.DryRun {
+		if b.DecodeError != "" || b.Spec.OwnerUID != a.UID || !isFor(b, targetOf(a)) || a.Spec.DryRun {
 			continue
 		}
 		if _, err := r.Arbiter.Update(ctx, b, cmp.Or(phase, b.Phase()), v1alpha1.GuardOpen, reason); err != nil {
@@ -206,7 +207,7 @@ func (r *Reconciler) releaseStale(ctx context.Context, key types.NamespacedName,
 // even if its spec is invalid now.
 func (r *Reconciler) owns(a *v1alpha1.AutoScaler, b *v1alpha1.ScaleBinding) bool {
 	asks := b.OwnerStored() && !a.Spec.DryRun || r.Arbiter.IsCandidate(a)
-	return asks && b.Spec.OwnerUID == a.UID && a.Spec.TargetRef.Name == b.Name
+	return asks && b.Spec.OwnerUID == a.UID && isFor(b, targetOf(a))
 }
 
 // release releases a binding. An unreadable one does not stop the others of its owner.
@@ -224,6 +225,11 @@ func (r *Reconciler) release(ctx context.Context, b *v1alpha1.ScaleBinding) (tim
 		return 0, nil
 	}
 	return wait, err
+}
+
+// isFor reports whether a binding is that of a workload. Its name does not tell.
+func isFor(b *v1alpha1.ScaleBinding, target workload.Key) bool {
+	return workload.KeyOf(b.Spec.TargetRef) == target
 }
 
 func isHeld(err error) bool {

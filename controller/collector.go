@@ -6,12 +6,12 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	dto "github.com/prometheus/client_model/go"
-	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding/workload"
 )
 
 // The series of AutoScalers are computed from the cache at each scrape, so that none outlives its
@@ -148,7 +148,7 @@ func (t *Telemetry) collectAutoScaler(ch chan<- prometheus.Metric, a *v1alpha1.A
 	}
 	s, d := &a.Status, t.lastDecision(a, now)
 	ch <- &sharedGauge{desc: descInfo, value: 1, labels: []*dto.LabelPair{
-		labels[0], label("deployment", a.Spec.TargetRef.Name), label("mode", mode(a, now)), labels[1],
+		labels[0], label("deployment", string(targetOf(a))), label("mode", mode(a, now)), labels[1],
 	}}
 	exportKnown(descRecommended, d.recommended)
 	if d.forecast != nil {
@@ -159,15 +159,12 @@ func (t *Telemetry) collectAutoScaler(ch chan<- prometheus.Metric, a *v1alpha1.A
 	export(descMin, float64(d.low))
 	export(descMax, float64(d.high))
 	exportKnown(descCovered, d.covered)
-	var deployment appsv1.Deployment
-	key := types.NamespacedName{Namespace: a.Namespace, Name: a.Spec.TargetRef.Name}
-	if t.cache.Get(context.Background(), key, &deployment, client.UnsafeDisableDeepCopy) == nil { //nolint:forbidigo // a scrape has no context
-		count := replicas(&deployment)
-		export(descTarget, float64(count))
-		export(descReady, float64(deployment.Status.ReadyReplicas))
-		if shadow := s.Shadow; a.Spec.DryRun && shadow != nil && shadow.TargetUID == deployment.UID {
+	if w, found := t.workloadOf(a); found {
+		export(descTarget, float64(w.Replicas))
+		exportKnown(descReady, readyReplicas(w, s))
+		if shadow := s.Shadow; a.Spec.DryRun && shadow != nil && shadow.TargetUID == w.GetUID() {
 			export(descShadow, float64(shadow.Replicas))
-			export(descDivergence, float64(shadow.Replicas-count))
+			export(descDivergence, float64(shadow.Replicas-w.Replicas))
 		}
 	}
 	if s.Contention != nil {
@@ -177,6 +174,24 @@ func (t *Telemetry) collectAutoScaler(ch chan<- prometheus.Metric, a *v1alpha1.A
 		c := &s.Conditions[i]
 		ch <- &sharedGauge{desc: descCondition, value: conditionValue(c.Status), labels: []*dto.LabelPair{labels[0], labels[1], label("type", c.Type)}}
 	}
+}
+
+func (t *Telemetry) workloadOf(a *v1alpha1.AutoScaler) (*workload.Workload, bool) {
+	kind, enabled := t.kinds.Find(targetOf(a).GroupKind())
+	if !enabled {
+		return nil, false
+	}
+	name := types.NamespacedName{Namespace: a.Namespace, Name: targetOf(a).Name()}
+	w, found := t.workloads.Peek(context.Background(), kind, name) //nolint:forbidigo // a scrape has no context
+	return w, found && w.HasReplicas
+}
+
+// readyReplicas returns the workload's own count or, for a kind without one, that of the last evaluation.
+func readyReplicas(w *workload.Workload, s *v1alpha1.AutoScalerStatus) *int32 {
+	if w.HasReady {
+		return &w.Ready
+	}
+	return s.ReadyReplicas
 }
 
 // lastDecision is what a scrape shows of one.

@@ -61,7 +61,9 @@ var (
 	awaitingSamples = isUnknown(v1alpha1.ReasonAwaitingSamples, "the metrics are queried for the first time")
 )
 
-const atZeroMessage = "the Deployment was scaled to 0; it is left alone until it is scaled to 1 or more"
+func (e *evaluation) atZeroMessage() string {
+	return fmt.Sprintf("the %s was scaled to 0; it is left alone until it is scaled to 1 or more", e.workload().Kind())
+}
 
 // ready: the AutoScaler does what its spec asks for. Only what somebody has to fix is False;
 // tools that wait for a release read that as a failure.
@@ -142,7 +144,7 @@ func (e *evaluation) noMetricMessage() string {
 	return "no metric has been usable for fallback.afterSeconds; the replica count is held, at no less than fallback.floorReplicas"
 }
 
-// targetAvailable: the Deployment exists and can be managed.
+// targetAvailable: the workload exists and can be managed.
 func (e *evaluation) targetAvailable() metav1.Condition {
 	switch {
 	case e.target.missing != "":
@@ -150,11 +152,11 @@ func (e *evaluation) targetAvailable() metav1.Condition {
 	case e.target.uid == "":
 		return notEvaluated
 	case e.target.replicas == 0:
-		return isFalse(v1alpha1.ReasonTargetAtZero, atZeroMessage)
+		return isFalse(v1alpha1.ReasonTargetAtZero, e.atZeroMessage())
 	case e.target.failure != "":
-		return isFalse(v1alpha1.ReasonReplicaFailure, "the Deployment cannot create all pods: "+e.target.failure)
+		return isFalse(v1alpha1.ReasonReplicaFailure, fmt.Sprintf("the %s cannot create all pods: %s", e.workload().Kind(), e.target.failure))
 	}
-	return isTrue(v1alpha1.ReasonTargetFound, "the Deployment exists")
+	return isTrue(v1alpha1.ReasonTargetFound, fmt.Sprintf("the %s exists", e.workload().Kind()))
 }
 
 // bound: this AutoScaler owns the replica count.
@@ -190,7 +192,7 @@ func (e *evaluation) boundMessage() string {
 	if len(e.target.setBy) == 0 {
 		return message
 	}
-	message += "; spec.replicas was last set by " + strings.Join(e.target.setBy, ", ")
+	message += fmt.Sprintf("; %s was last set by %s", e.target.kind.ReplicasField(), strings.Join(e.target.setBy, ", "))
 	if !e.paused() && e.target.replicas > 1 { // 1 is also the default of the API server
 		message += "; if a manifest sets it, remove it there"
 	}
@@ -258,12 +260,12 @@ func (e *evaluation) ableToScale(bound *metav1.Condition) metav1.Condition {
 	case e.claim.ownership == nil:
 		return isFalse(v1alpha1.ReasonNotBound, bound.Message)
 	case e.target.replicas == 0:
-		return isFalse(v1alpha1.ReasonTargetAtZero, atZeroMessage)
+		return isFalse(v1alpha1.ReasonTargetAtZero, e.atZeroMessage())
 	case e.trace == nil:
 		return awaitingSamples
 	case e.scaleError != nil:
 		return isFalse(scaleErrorReason(e.scaleError),
-			fmt.Sprintf("the scale of Deployment %q was not written: %s", e.target.key.Name, publicMessage(e.scaleError)))
+			fmt.Sprintf("the scale of %s was not written: %s", e.workload().Describe(), publicMessage(e.scaleError)))
 	case e.contended():
 		return isFalse(v1alpha1.ReasonContended, e.contendedMessage())
 	}
@@ -288,9 +290,9 @@ func (e *evaluation) pausedMessage() string {
 }
 
 func (e *evaluation) contendedMessage() string {
-	return fmt.Sprintf("%s changed spec.replicas of Deployment %q although this AutoScaler holds it. "+
-		"Leave spec.replicas out of what that manager applies, or set spec.paused to scale by hand",
-		otherWriter(e.state.contention), e.target.key.Name)
+	return fmt.Sprintf("%s changed %s of %s although this AutoScaler holds it. "+
+		"Leave %[2]s out of what that manager applies, or set spec.paused to scale by hand",
+		otherWriter(e.state.contention), e.target.kind.ReplicasField(), e.workload().Describe())
 }
 
 // scalingLimited: a rule keeps the decision from being the recommendation.
@@ -322,7 +324,7 @@ var ruleMessages = map[string]string{
 	scaling.RuleAllMetricsInvalid:        "no metric is usable; the replica count is held",
 	scaling.RuleAboveMaxReplicas:         "the replica count is above maxReplicas and held there, because not all metrics are valid",
 	scaling.RuleBelowMinReplicas:         "no metric is usable, and the replica count is below minReplicas, the spec's or that of a schedule in force: it is raised to that",
-	scaling.RuleTargetAtZero:             "the Deployment was scaled to 0",
+	scaling.RuleTargetAtZero:             "the workload was scaled to 0",
 	scaling.RuleWithinTolerance:          "the demand is within toleranceUp and toleranceDown",
 	scaling.RuleScaleUpStabilized:        "the demand was lower within the scale-up window, or that window is not complete yet",
 	scaling.RuleFallbackFloor:            "no metric has been usable for fallback.afterSeconds: the replica count is raised to fallback.floorReplicas",

@@ -21,14 +21,14 @@ const (
 	backOff = 15 * time.Second
 	// contentionRetention is how long the status shows a foreign change after it was undone.
 	contentionRetention = 15 * time.Minute
-	// recreationWindow is the age up to which a Deployment takes over the count that its
+	// recreationWindow is the age up to which a workload takes over the count that its
 	// predecessor of the same name had.
 	recreationWindow = 10 * time.Minute
 	// maxManager bounds the names in a status; see v1alpha1.Contention.
 	maxManager = 1024 - len("…")
 )
 
-// change compares a Deployment's count with the one at the last evaluation.
+// change compares a workload's count with the one at the last evaluation.
 type change struct {
 	now      time.Time
 	from, to int32
@@ -65,7 +65,7 @@ func (e *evaluation) detectContention() {
 		return
 	}
 	c := change{now: e.now, from: e.target.replicas, to: e.target.replicas, setBy: strings.Join(e.target.setBy, ", ")}
-	if e.target.scaledByUs {
+	if e.target.scaledByUs() {
 		c.setBy = FieldManager // a write of ours is in the baseline: it is another operator's
 	}
 	if known := s.baseline; known != nil && known.target == e.target.uid && !e.mayHaveBeenInactive() {
@@ -85,7 +85,7 @@ func (e *evaluation) mayHaveBeenInactive() bool {
 		e.autoScaler.Spec.Paused && e.autoScaler.Generation != before.ObservedGeneration
 }
 
-// baseReplicas returns the Deployment's count, or a higher one that another writer lowered or that
+// baseReplicas returns the workload's count, or a higher one that another writer lowered or that
 // its predecessor had, up to the maximum.
 func (e *evaluation) baseReplicas() int32 {
 	known := e.state.baseline

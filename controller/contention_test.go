@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/test/builders"
 )
 
@@ -207,7 +208,9 @@ func TestOnlyAScaleWriteOfOursIsOurs(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			d := builders.Deployment("production", "web", 3)
 			d.ManagedFields = tc.entries
-			assert.Equal(t, tc.want, scaledByUs(d))
+			var found target
+			found.describe(&workload.Workload{Object: d, Kind: workload.Deployment})
+			assert.Equal(t, tc.want, found.scaledByUs())
 		})
 	}
 }

@@ -10,11 +10,11 @@ import (
 // claimDeadline bounds the requests that are made under a lock, except for the scale write itself.
 const claimDeadline = 15 * time.Second
 
-// targetLocks keep a scale write and a change of the owner of the same Deployment apart. Deployments
+// targetLocks keep a scale write and a change of the owner of the same workload apart. Workloads
 // share no lock, because a write may take binding.WriteTimeout. The zero value is ready.
 type targetLocks struct {
 	mu sync.Mutex
-	// held has a channel for each locked Deployment, which is closed when it is unlocked.
+	// held has a channel for each locked workload, which is closed when it is unlocked.
 	held map[types.NamespacedName]chan struct{}
 }
 

@@ -35,7 +35,7 @@ func (t *Telemetry) logDecision(log logr.Logger, e *evaluation, status *v1alpha1
 	if !changed && !e.scaled {
 		return
 	}
-	log = log.WithValues("uid", e.autoScaler.UID, "generation", e.autoScaler.Generation, "target", e.autoScaler.Spec.TargetRef.Name, "targetUID", e.target.uid)
+	log = log.WithValues("uid", e.autoScaler.UID, "generation", e.autoScaler.Generation, "target", string(e.workload()), "targetUID", e.target.uid)
 	if able.Status != metav1.ConditionTrue {
 		log = log.WithValues("reason", able.Reason, "message", able.Message)
 	}

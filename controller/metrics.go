@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/scaling"
 )
 
@@ -22,6 +23,8 @@ import (
 // Only the leader exports the series of AutoScalers, because the others would repeat them.
 type Telemetry struct {
 	cache        client.Reader
+	kinds        workload.Kinds
+	workloads    *workload.Cache
 	clock        clock.PassiveClock
 	leadingSince atomic.Pointer[time.Time]
 	states       *states
@@ -35,7 +38,10 @@ type Telemetry struct {
 
 func newTelemetry(cached client.Reader, c clock.PassiveClock) *Telemetry {
 	s := &states{byName: map[types.NamespacedName]*state{}}
-	return &Telemetry{cache: cached, clock: c, states: s, instruments: newInstruments(), profiles: map[string]bool{}}
+	return &Telemetry{
+		cache: cached, workloads: workloadsOr(nil, workload.Kinds{}, cached),
+		clock: c, states: s, instruments: newInstruments(), profiles: map[string]bool{},
+	}
 }
 
 // Start exports the series of the AutoScalers as long as this process leads.

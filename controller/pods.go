@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/types"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/scaling"
@@ -17,25 +17,54 @@ import (
 
 const podsForbiddenMessage = "the operator may not list and watch pods in this namespace; add these rights to its role (docs/rbac.md)"
 
-// podSelector returns the Deployment's selector, or an invalid sample if it does not identify pods.
-func (t *target) podSelector() (labels.Selector, scaling.Sample) {
-	selector, err := metav1.LabelSelectorAsSelector(t.selector)
-	if err != nil || t.selector == nil || selector.Empty() {
-		return nil, invalid(v1alpha1.ReasonInvalidSelector, "the Deployment's spec.selector is empty or invalid, so its pods are unknown; give it matchLabels")
-	}
-	return selector, scaling.Sample{}
+// cachedSelector is the selector of one version of a workload.
+type cachedSelector struct {
+	uid      types.UID
+	version  string
+	selector labels.Selector
 }
 
-// findPods returns the Deployment's pods, or an invalid sample that says why they are unknown.
+// findSelector sets the target's selector, or returns an invalid sample that says why there is none. For
+// a custom resource that is a request, which is made once for each of its versions.
+func (r *Reconciler) findSelector(ctx context.Context, e *evaluation) scaling.Sample {
+	w, known := e.target.object, &e.state.selector
+	if known.uid != w.GetUID() || known.version != w.GetResourceVersion() {
+		selector, err := w.PodSelector(ctx, r.Client)
+		if err != nil {
+			return invalid(v1alpha1.ReasonPodsUnavailable, "the selector of the pods cannot be read: "+publicMessage(err))
+		}
+		*known = cachedSelector{uid: w.GetUID(), version: w.GetResourceVersion(), selector: selector}
+	}
+	if e.target.selector = known.selector; known.selector == nil {
+		return invalid(v1alpha1.ReasonInvalidSelector, fmt.Sprintf("the %s has no valid selector, so its pods are unknown; "+
+			"give spec.selector matchLabels or, for a custom resource, set labelSelectorPath in its CRD", e.workload().Kind()))
+	}
+	return scaling.Sample{}
+}
+
+// countReadyPods sets the ready count of a kind that does not report one, if its pods are known.
+func (r *Reconciler) countReadyPods(ctx context.Context, e *evaluation) {
+	pods, problem := r.findPods(ctx, e, scaling.PodRequest{})
+	if problem.Reason != "" {
+		return
+	}
+	e.target.ready = 0
+	for i := range pods {
+		if pods[i].Ready && pods[i].Phase == scaling.PodRunning {
+			e.target.ready++
+		}
+	}
+}
+
+// findPods returns the workload's pods, or an invalid sample that says why they are unknown.
 func (r *Reconciler) findPods(ctx context.Context, e *evaluation, request scaling.PodRequest) ([]scaling.Pod, scaling.Sample) {
-	selector, problem := e.target.podSelector()
-	switch {
-	case selector == nil:
+	switch problem := r.findSelector(ctx, e); {
+	case problem.Reason != "":
 		return nil, problem
 	case r.Pods == nil:
 		return nil, invalid(v1alpha1.ReasonPodsForbidden, podsForbiddenMessage)
 	}
-	pods, err := r.Pods.Pods(ctx, nameOf(e.autoScaler), kubepods.Query{Selector: selector, Request: request})
+	pods, err := r.Pods.Pods(ctx, nameOf(e.autoScaler), kubepods.Query{Selector: e.target.selector, Request: request})
 	switch {
 	case errors.Is(err, kubepods.ErrNotSynced):
 		return nil, invalid(v1alpha1.ReasonAwaitingSamples, "the pods are being listed for the first time")
@@ -92,5 +121,5 @@ func (in *metricInput) whyUnmeasured(skipped []scaling.SkippedPod) scaling.Sampl
 	case some(scaling.SkipNoSample):
 		return invalid(v1alpha1.ReasonNoMeasuredPods, "the source has no sample of any running pod; if the pods are not new, check that it has them, for metrics-server with kubectl top pods")
 	}
-	return invalid(v1alpha1.ReasonNoMeasuredPods, "no pod of the Deployment is running and has been Ready; see kubectl get pods")
+	return invalid(v1alpha1.ReasonNoMeasuredPods, "no pod is running and has been Ready; see kubectl get pods")
 }

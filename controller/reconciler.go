@@ -14,6 +14,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/scaling"
 	"example.com/platform/autoscale-operator/scaling/kubemetrics"
 	"example.com/platform/autoscale-operator/scaling/prometheus"
@@ -41,7 +42,7 @@ type Sampler interface {
 type Managers interface {
 	// Find looks one up by index, and returns a *binding.ManagerError where there is one.
 	Find(ctx context.Context, namespace, target string) error
-	// OnChange calls f with each Deployment that a manager starts or stops targeting.
+	// OnChange calls f with each workload that a manager starts or stops targeting.
 	OnChange(f func(namespace, target string))
 }
 
@@ -50,7 +51,7 @@ type EventRecorder interface {
 	Eventf(regarding, related runtime.Object, eventtype, reason, action, note string, args ...any)
 }
 
-// Reconciler keeps the Deployments of AutoScalers at the replica count that their policy
+// Reconciler keeps the workloads of AutoScalers at the replica count that their policy
 // decides.
 type Reconciler struct {
 	Options
@@ -69,6 +70,10 @@ type Options struct {
 	Client   client.Client
 	Arbiter  *binding.Arbiter
 	Managers Managers
+	// Kinds are the kinds of workloads that the platform has enabled, and Workloads reads them. Without
+	// both, Deployments are read with Client.
+	Kinds     workload.Kinds
+	Workloads *workload.Cache
 	// Sampler may be set after New, because it calls Wake.
 	Sampler Sampler
 	// KubeMetrics samples Kubernetes' metrics APIs, and may be set after New too. If it is nil, only
@@ -87,12 +92,22 @@ type Options struct {
 
 // New returns a Reconciler.
 func New(options Options) *Reconciler {
+	options.Workloads = workloadsOr(options.Workloads, options.Kinds, options.Client)
 	telemetry := newTelemetry(options.Client, options.Clock)
+	telemetry.kinds, telemetry.workloads = options.Kinds, options.Workloads
 	r := &Reconciler{Options: options, Telemetry: telemetry, states: telemetry.states}
 	if r.Jitter == nil {
 		r.Jitter = func(d time.Duration) time.Duration { return d }
 	}
 	return r
+}
+
+// workloadsOr returns the cache of workloads or, without one, a cache that reads everything with a client.
+func workloadsOr(workloads *workload.Cache, kinds workload.Kinds, c client.Reader) *workload.Cache {
+	if workloads != nil {
+		return workloads
+	}
+	return workload.NewCache(workload.CacheOptions{Kinds: kinds, Cached: c, Live: c})
 }
 
 // evaluation holds the facts that one reconcile gathers, what it decides, and what came of

@@ -4,8 +4,10 @@ import (
 	"context"
 	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/util/workqueue"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
@@ -14,20 +16,25 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
 )
 
-// Retention is how long a free ScaleBinding without a Deployment is kept for its history.
+// Retention is how long a free ScaleBinding without a workload is kept for its history.
 const Retention = 24 * time.Hour
 
-// RetentionReconciler deletes free ScaleBindings without a Deployment after Retention.
+// RetentionReconciler deletes free ScaleBindings without a workload after Retention.
 type RetentionReconciler struct {
 	// Client reads from the cache and writes to the API server.
-	Client  client.Client
-	Arbiter *binding.Arbiter
-	Clock   clock.PassiveClock
+	Client client.Client
+	// Kinds and Workloads are those of [Options].
+	Kinds     workload.Kinds
+	Workloads *workload.Cache
+	Arbiter   *binding.Arbiter
+	Clock     clock.PassiveClock
 }
 
 // Reconcile deletes a binding when that is due. One that was claimed meanwhile has another
@@ -45,9 +52,8 @@ func (r *RetentionReconciler) Reconcile(ctx context.Context, req ctrl.Request) (
 		_, err := r.Arbiter.ReleaseStale(ctx, b.Namespace, b.Name, "")
 		return ctrl.Result{}, err
 	}
-	var d appsv1.Deployment
-	if err := r.Client.Get(ctx, req.NamespacedName, &d); !apierrors.IsNotFound(err) {
-		return ctrl.Result{}, err // the deletion of the Deployment queues it again
+	if exists, err := r.hasWorkload(ctx, &b); exists || err != nil {
+		return ctrl.Result{}, err // the deletion of the workload queues it again
 	}
 	if wait := Retention - r.Clock.Since(r.freeSince(&b)); wait > 0 {
 		return ctrl.Result{RequeueAfter: min(wait, Retention)}, nil
@@ -57,9 +63,23 @@ func (r *RetentionReconciler) Reconcile(ctx context.Context, req ctrl.Request) (
 		return ctrl.Result{RequeueAfter: conflictDelay}, nil
 	}
 	if err == nil {
-		log.FromContext(ctx).Info("deleted a free ScaleBinding without a Deployment", "epoch", b.Spec.Epoch)
+		log.FromContext(ctx).Info("deleted a free ScaleBinding without a workload", "epoch", b.Spec.Epoch)
 	}
 	return ctrl.Result{}, client.IgnoreNotFound(err)
+}
+
+// hasWorkload reports whether a binding's workload exists and is of an enabled kind.
+func (r *RetentionReconciler) hasWorkload(ctx context.Context, b *v1alpha1.ScaleBinding) (bool, error) {
+	key := workload.KeyOf(b.Spec.TargetRef)
+	kind, enabled := r.Kinds.Find(key.GroupKind())
+	if !enabled {
+		return false, nil
+	}
+	_, err := workload.Get(ctx, workloadsOr(r.Workloads, r.Kinds, r.Client), kind, types.NamespacedName{Namespace: b.Namespace, Name: key.Name()})
+	if apierrors.IsNotFound(err) || meta.IsNoMatchError(err) {
+		return false, nil
+	}
+	return err == nil, err
 }
 
 // freeSince is when a free binding was released.
@@ -75,8 +95,18 @@ func (r *RetentionReconciler) SetupWithManager(mgr ctrl.Manager) error {
 	return ctrl.NewControllerManagedBy(mgr).
 		Named("retention").
 		For(&v1alpha1.ScaleBinding{}, builder.WithPredicates(onlyFree)).
-		Watches(&appsv1.Deployment{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(onlyDeleted)).
+		Watches(workload.Deployment.NewObject(), &handler.EnqueueRequestForObject{}, builder.WithPredicates(onlyDeleted)).
+		WatchesRawSource(source.Func(r.watchOtherKinds)).
 		Complete(r)
+}
+
+func (r *RetentionReconciler) watchOtherKinds(_ context.Context, queue workqueue.TypedRateLimitingInterface[ctrl.Request]) error {
+	if r.Workloads != nil {
+		r.Workloads.OnChange(func(namespace string, key workload.Key) {
+			queue.Add(ctrl.Request{NamespacedName: types.NamespacedName{Namespace: namespace, Name: key.BindingName()}})
+		})
+	}
+	return nil
 }
 
 var onlyFree = predicate.NewPredicateFuncs(func(obj client.Object) bool {

@@ -16,7 +16,7 @@ import (
 type metricInput struct {
 	// profile is nil for another source, and if it does not exist.
 	profile *v1alpha1.MetricProfile
-	// pods are the Deployment's, with the request that the metric needs, for a metric of pods.
+	// pods are the workload's, with the request that the metric needs, for a metric of pods.
 	pods    []scaling.Pod
 	request scaling.PodRequest
 	// usesTotal is set if a profile's total stands in for its query per pod, because pods may not be watched.
@@ -80,7 +80,10 @@ func (r *Reconciler) findSources(ctx context.Context, e *evaluation) ([]*v1alpha
 // gatherPods finds the pods for each metric of pods. It returns an invalid sample for each metric whose
 // pods are unknown.
 func (r *Reconciler) gatherPods(ctx context.Context, e *evaluation) map[int]scaling.Sample {
-	problems, needed := map[int]scaling.Sample{}, false
+	problems, needed := map[int]scaling.Sample{}, !e.target.object.HasReady
+	if needed {
+		r.countReadyPods(ctx, e)
+	}
 	for i := range e.inputs {
 		in := &e.inputs[i]
 		if e.policy.Metrics[i].PerPod == nil || e.samples[i].Reason != "" {
@@ -91,7 +94,7 @@ func (r *Reconciler) gatherPods(ctx context.Context, e *evaluation) map[int]scal
 		switch in.pods, problem = r.findPods(ctx, e, in.request); {
 		case problem.Reason == v1alpha1.ReasonPodsForbidden && in.profile != nil:
 			in.usesTotal = true
-		case problem.Reason == v1alpha1.ReasonInvalidSelector:
+		case e.target.selector == nil:
 			e.samples[i] = problem // nothing can be queried
 		case problem.Reason != "":
 			problems[i] = problem
@@ -174,7 +177,7 @@ func (e *evaluation) withReplicas(metric int, s scaling.Sample) scaling.Sample {
 	return s
 }
 
-// replicasAt returns the Deployment's counts when the sample of a metric arrived. An old average is not
+// replicasAt returns the workload's counts when the sample of a metric arrived. An old average is not
 // one over the replicas that it has added, and neither is the unchanged value of a stale source.
 func (e *evaluation) replicasAt(metric int, s *scaling.Sample) (replicas, ready int32) {
 	known := &e.state.sampled[metric]

@@ -6,26 +6,25 @@ import (
 	"fmt"
 	"strings"
 
-	appsv1 "k8s.io/api/apps/v1"
 	autoscalingv1 "k8s.io/api/autoscaling/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
 )
 
 // scaleEvent is a write that succeeded. recommended is nil where it is not known.
 type scaleEvent struct {
-	target      string
+	target      workload.Key
 	from, to    int32
 	recommended *int32
 	rule        string
 }
 
 func (s *scaleEvent) String() string {
-	text := fmt.Sprintf("scaled Deployment %s from %d to %d", s.target, s.from, s.to)
+	text := fmt.Sprintf("scaled %s %s from %d to %d", s.target.Kind(), s.target.Name(), s.from, s.to)
 	var why []string
 	if s.recommended != nil {
 		why = append(why, fmt.Sprintf("recommended %d", *s.recommended))
@@ -43,7 +42,7 @@ func (s *scaleEvent) String() string {
 func (r *Reconciler) scale(ctx context.Context, e *evaluation) (bool, error) {
 	e.detectContention()
 	to := e.decision.Replicas
-	if !e.mayWrite() || e.backingOff() || e.target.replicas == to {
+	if !e.mayWrite() || e.backingOff() || e.target.replicas == to && !e.target.unset {
 		return true, nil
 	}
 	version, err := r.writeScale(ctx, e, to)
@@ -63,11 +62,10 @@ func (r *Reconciler) scale(ctx context.Context, e *evaluation) (bool, error) {
 
 // writeScale writes the count if the facts of the decision are still true. The API server checks UID and
 // resourceVersion once more. Otherwise the decision is dropped and never applied to other facts.
-// It returns the Deployment's resourceVersion.
+// It returns the workload's resourceVersion.
 func (r *Reconciler) writeScale(ctx context.Context, e *evaluation, replicas int32) (version string, err error) {
-	defer r.locks.lock(e.target.key)()
-	deployment := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: e.target.key.Namespace, Name: e.target.key.Name}}
-	scale, err := r.verifiedScale(ctx, e, deployment)
+	defer r.locks.lock(e.bindingName())()
+	scale, err := r.verifiedScale(ctx, e)
 	if err != nil {
 		return "", err
 	}
@@ -76,13 +74,13 @@ func (r *Reconciler) writeScale(ctx context.Context, e *evaluation, replicas int
 	e.state.unconfirmed = &count{target: e.target.uid, replicas: e.target.replicas}
 	ctx, cancel := context.WithTimeout(ctx, binding.WriteTimeout)
 	defer cancel()
-	err = r.Client.SubResource("scale").Update(ctx, deployment, client.WithSubResourceBody(scale), client.FieldOwner(FieldManager))
+	err = e.target.kind.UpdateScale(ctx, r.Client, scale, FieldManager)
 	return scale.ResourceVersion, err
 }
 
-// verifiedScale returns the Deployment's scale if the AutoScaler's spec, the Deployment with its count
+// verifiedScale returns the workload's scale if the AutoScaler's spec, the workload with its count
 // (live) and the owner (live) are those of the decision.
-func (r *Reconciler) verifiedScale(ctx context.Context, e *evaluation, deployment *appsv1.Deployment) (*autoscalingv1.Scale, error) {
+func (r *Reconciler) verifiedScale(ctx context.Context, e *evaluation) (*autoscalingv1.Scale, error) {
 	ctx, cancel := context.WithTimeout(ctx, claimDeadline)
 	defer cancel()
 	var latest v1alpha1.AutoScaler
@@ -92,18 +90,32 @@ func (r *Reconciler) verifiedScale(ctx context.Context, e *evaluation, deploymen
 	if latest.UID != e.autoScaler.UID || latest.Generation != e.autoScaler.Generation {
 		return nil, staleError("the AutoScaler's spec changed")
 	}
-	var scale autoscalingv1.Scale
-	if err := r.Client.SubResource("scale").Get(ctx, deployment, &scale); err != nil {
-		return nil, err
-	}
+	scale, err := r.liveScale(ctx, &e.target)
 	switch {
+	case err != nil:
+		return nil, err
 	case scale.UID != e.target.uid:
-		return nil, staleError("the Deployment was replaced")
+		return nil, staleError("the " + e.workload().Kind() + " was replaced")
 	case scale.Spec.Replicas != e.target.replicas:
 		return nil, staleError("the replica count was changed")
 	}
 	// Last, because the next owner may have written the count that was just read.
-	return &scale, r.Arbiter.Verify(ctx, *e.claim.ownership)
+	return scale, r.Arbiter.Verify(ctx, *e.claim.ownership)
+}
+
+// liveScale reads the scale from the API server, which cannot serve it while the count is unset.
+func (r *Reconciler) liveScale(ctx context.Context, t *target) (*autoscalingv1.Scale, error) {
+	if !t.unset {
+		return t.kind.GetScale(ctx, r.Client, t.key)
+	}
+	w, err := workload.Get(ctx, r.Arbiter.Live, t.kind, t.key)
+	if err != nil {
+		return nil, err
+	}
+	if !w.HasReplicas {
+		w.Replicas = t.replicas
+	}
+	return w.Scale(), nil
 }
 
 // staleError says that a decision came too late.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	appsv1 "k8s.io/api/apps/v1"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/util/workqueue"
@@ -21,6 +20,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
 )
 
 // bindingOwner is the index of ScaleBindings by their AutoScaler.
@@ -59,7 +59,7 @@ func ownerOf(obj client.Object) []string {
 }
 
 // SetupWithManager registers the reconciler. An AutoScaler is evaluated when a sample arrives, and when
-// its spec, its Deployment's replica count, a competing replica manager, its ScaleBinding or a
+// its spec, its workload's replica count, a competing replica manager, its ScaleBinding or a
 // MetricProfile changes.
 func (r *Reconciler) SetupWithManager(mgr ctrl.Manager, workers int) error {
 	if err := mgr.Add(r.Telemetry); err != nil {
@@ -69,27 +69,19 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager, workers int) error {
 		Named("autoscaler").
 		For(&v1alpha1.AutoScaler{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(&v1alpha1.AutoScaler{}, handler.EnqueueRequestsFromMapFunc(r.byCompetitor), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(&appsv1.Deployment{}, handler.EnqueueRequestsFromMapFunc(r.byDeployment), builder.WithPredicates(replicasChanged)).
+		Watches(workload.Deployment.NewObject(), handler.EnqueueRequestsFromMapFunc(r.byDeployment), builder.WithPredicates(replicasChanged)).
 		Watches(&autoscalingv2.HorizontalPodAutoscaler{}, handler.EnqueueRequestsFromMapFunc(r.byHPA), builder.WithPredicates(hpaTargetChanged)).
 		Watches(&v1alpha1.ScaleBinding{}, handler.EnqueueRequestsFromMapFunc(r.byBinding), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		WatchesRawSource(source.Func(r.watchManagers)).
+		WatchesRawSource(source.Func(r.watchOptionalKinds)).
 		WatchesRawSource(source.Func(r.watchSamples)).
 		Watches(&v1alpha1.MetricProfile{}, handler.EnqueueRequestsFromMapFunc(r.byProfile), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		WithOptions(controller.Options{MaxConcurrentReconciles: workers, NewQueue: r.newQueue(workers)}).
 		Complete(r)
 }
 
-// replicasChanged drops updates that leave the replica count. Ready pods are read with the next sample.
+// replicasChanged drops the updates of a Deployment that call for no new decision.
 var replicasChanged = predicate.Funcs{
-	UpdateFunc: func(e event.UpdateEvent) bool {
-		before, ok1 := e.ObjectOld.(*appsv1.Deployment)
-		after, ok2 := e.ObjectNew.(*appsv1.Deployment)
-		if !ok1 || !ok2 {
-			return false
-		}
-		return before.UID != after.UID || replicas(before) != replicas(after) ||
-			(before.DeletionTimestamp == nil) != (after.DeletionTimestamp == nil)
-	},
+	UpdateFunc: func(e event.UpdateEvent) bool { return workload.Deployment.Changed(e.ObjectOld, e.ObjectNew) },
 }
 
 // hpaTargetChanged drops updates of an HPA's status.
@@ -116,18 +108,20 @@ func (r *Reconciler) byHPA(ctx context.Context, obj client.Object) []reconcile.R
 	return requests
 }
 
-// watchManagers queues the AutoScalers of a Deployment that another replica manager starts or stops
-// targeting.
-func (r *Reconciler) watchManagers(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
-	r.Managers.OnChange(func(namespace, target string) {
+// watchOptionalKinds queues the AutoScalers of a workload that another replica manager starts or stops
+// targeting, and of a workload other than a Deployment that changes.
+func (r *Reconciler) watchOptionalKinds(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
+	changed := func(namespace, target string) {
 		for _, request := range r.byTarget(ctx, namespace, target) {
 			queue.Add(request)
 		}
-	})
+	}
+	r.Managers.OnChange(changed)
+	r.Workloads.OnChange(func(namespace string, key workload.Key) { changed(namespace, string(key)) })
 	return nil
 }
 
-// byCompetitor finds the other AutoScalers of the same Deployment, which may wait for this one.
+// byCompetitor finds the other AutoScalers of the same workload, which may wait for this one.
 func (r *Reconciler) byCompetitor(ctx context.Context, obj client.Object) []reconcile.Request {
 	var requests []reconcile.Request
 	for _, target := range binding.IndexAutoScaler(obj) {
@@ -138,18 +132,23 @@ func (r *Reconciler) byCompetitor(ctx context.Context, obj client.Object) []reco
 
 // byBinding finds the owner of a binding and, if it is free, those that may claim it.
 func (r *Reconciler) byBinding(ctx context.Context, obj client.Object) []reconcile.Request {
-	requests := r.byTarget(ctx, obj.GetNamespace(), obj.GetName())
+	target := workload.Key(obj.GetName())
+	if b := obj.(*v1alpha1.ScaleBinding); b.DecodeError == "" {
+		target = workload.KeyOf(b.Spec.TargetRef)
+	}
+	requests := r.byTarget(ctx, obj.GetNamespace(), string(target))
 	for _, owner := range ownerOf(obj) {
 		requests = append(requests, reconcile.Request{NamespacedName: types.NamespacedName{Namespace: obj.GetNamespace(), Name: owner}})
 	}
 	return requests
 }
 
-// byTarget finds the AutoScaler that owns a Deployment's replica count or, without an owner, those that
+// byTarget finds the AutoScaler that owns a workload's replica count or, without an owner, those that
 // may claim it. All others see the change with their next sample.
 func (r *Reconciler) byTarget(ctx context.Context, namespace, target string) []reconcile.Request {
-	b, err := r.cachedBinding(ctx, types.NamespacedName{Namespace: namespace, Name: target})
-	if err == nil && b != nil && b.Spec.OwnerRef != nil {
+	key := workload.Key(target)
+	b, err := r.cachedBinding(ctx, types.NamespacedName{Namespace: namespace, Name: key.BindingName()})
+	if err == nil && b != nil && b.Spec.OwnerRef != nil && isFor(b, key) {
 		return []reconcile.Request{{NamespacedName: types.NamespacedName{Namespace: namespace, Name: b.Spec.OwnerRef.Name}}}
 	}
 	asks := func(a *v1alpha1.AutoScaler) bool { return !a.Spec.DryRun }

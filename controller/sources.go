@@ -22,7 +22,7 @@ type SamplerOf[Query any] interface {
 	Samples(id prometheus.Subscriber, now time.Time) (samples []scaling.Sample, newest time.Time, ready bool)
 }
 
-// PodSource knows the pods of Deployments. [kubepods.Cache] documents the methods.
+// PodSource knows the pods of workloads. [kubepods.Cache] documents the methods.
 type PodSource interface {
 	Pods(ctx context.Context, user types.NamespacedName, q kubepods.Query) ([]scaling.Pod, error)
 	Release(user types.NamespacedName)
@@ -121,8 +121,8 @@ func (r *Reconciler) checkMetricsAPI(m *v1alpha1.MetricSpec) scaling.Sample {
 func (e *evaluation) addAPIQuery(to *subscription[kubemetrics.Query], i int) scaling.Sample {
 	e.inputs[i].noHistory = noHistoryInAPI
 	var podSelector string
-	if selector, _ := e.target.podSelector(); selector != nil {
-		podSelector = selector.String()
+	if e.target.selector != nil {
+		podSelector = e.target.selector.String()
 	}
 	q, err := kubemetrics.QueryFor(e.autoScaler.Namespace, podSelector, &e.autoScaler.Spec.Metrics[i])
 	if err != nil {

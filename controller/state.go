@@ -4,7 +4,6 @@ import (
 	"sync"
 	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/resourceversion"
@@ -20,7 +19,7 @@ type state struct {
 	uid    types.UID
 	memory scaling.Memory
 
-	// applied is the last count written, and version the Deployment's resourceVersion after it.
+	// applied is the last count written, and version the workload's resourceVersion after it.
 	applied *count
 	version string
 	// unconfirmed is the count before a write that may have succeeded without an answer, or
@@ -36,7 +35,7 @@ type state struct {
 	// restored yet.
 	owned      int32
 	contention *v1alpha1.Contention
-	// fromStatus: baseline and owned come from the status, and were not compared with the Deployment yet.
+	// fromStatus: baseline and owned come from the status, and were not compared with the workload yet.
 	fromStatus bool
 
 	// sampled has the value of each metric's sample, and the count at its time.
@@ -45,6 +44,9 @@ type state struct {
 		value float64
 		ready int32
 	}
+
+	// selector is the workload's as of a resourceVersion.
+	selector cachedSelector
 
 	// shadow is the count of a dry run; nil where there is none.
 	shadow *count
@@ -56,7 +58,7 @@ type state struct {
 	observation observation
 }
 
-// count is a Deployment's replica count at a time.
+// count is a workload's replica count at a time.
 type count struct {
 	target   types.UID
 	replicas int32
@@ -109,7 +111,7 @@ func restoredState(a *v1alpha1.AutoScaler, now time.Time) *state {
 		if owned(stored) {
 			s.baseline, s.owned = s.unconfirmed, s.unconfirmed.replicas
 		}
-	case stored.DesiredReplicas != nil: // the Deployment was gone
+	case stored.DesiredReplicas != nil: // the workload was gone
 		s.baseline, s.owned = &count{}, *stored.DesiredReplicas
 	}
 	if shadow := stored.Shadow; shadow != nil {
@@ -118,7 +120,7 @@ func restoredState(a *v1alpha1.AutoScaler, now time.Time) *state {
 	return s
 }
 
-// suspend forgets the demand that was seen before the Deployment was scaled to 0, so that the count
+// suspend forgets the demand that was seen before the workload was scaled to 0, so that the count
 // it is resumed with stays for a full window.
 func (s *state) suspend() {
 	s.memory = scaling.Memory{Target: s.memory.Target, LastDown: s.memory.LastDown}
@@ -141,7 +143,7 @@ func (s *state) wrote(e *evaluation, from, to int32) {
 	if to < from {
 		s.lastDown = e.now
 	}
-	s.event = &scaleEvent{target: e.target.key.Name, from: from, to: to}
+	s.event = &scaleEvent{target: e.workload(), from: from, to: to}
 }
 
 // recoverWrite records a write that succeeded although its answer was lost, or whose process
@@ -160,7 +162,7 @@ func (s *state) recoverWrite(e *evaluation) {
 	// count out. Such a write is ours only if the guard has kept everybody else out. An unowned 1 may
 	// also be the API server's default after an apply that removed the count.
 	guarded := s.baseline != nil && e.mayWrite() && !e.mayHaveBeenInactive()
-	ours := e.target.scaledByUs || guarded && e.target.unowned && e.target.replicas > 1
+	ours := e.target.scaledByUs() || guarded && e.target.unowned && e.target.replicas > 1
 	if before.target != e.target.uid || !ours {
 		return
 	}
@@ -169,11 +171,11 @@ func (s *state) recoverWrite(e *evaluation) {
 }
 
 // outdated reports whether the cache has yet to see this AutoScaler's last write.
-func (s *state) outdated(d *appsv1.Deployment) bool {
-	if s.version == "" || s.applied.target != d.UID {
+func (s *state) outdated(w metav1.Object) bool {
+	if s.version == "" || s.applied.target != w.GetUID() {
 		return false
 	}
-	order, err := resourceversion.CompareResourceVersion(d.ResourceVersion, s.version)
+	order, err := resourceversion.CompareResourceVersion(w.GetResourceVersion(), s.version)
 	return err == nil && order < 0
 }
 

@@ -30,7 +30,7 @@ func (e *evaluation) status() *v1alpha1.AutoScalerStatus {
 	switch {
 	case e.target.missing != "":
 		*s = v1alpha1.AutoScalerStatus{ObservedGeneration: s.ObservedGeneration, Conditions: s.Conditions}
-		if e.state.baseline != nil { // for the next Deployment of this name
+		if e.state.baseline != nil { // for the next workload of this name
 			s.DesiredReplicas = new(e.state.owned)
 		}
 	case e.specError != nil:
@@ -62,7 +62,7 @@ func (e *evaluation) status() *v1alpha1.AutoScalerStatus {
 }
 
 func (e *evaluation) describeTarget(s *v1alpha1.AutoScalerStatus) {
-	if s.TargetUID != e.target.uid { // another Deployment of the same name
+	if s.TargetUID != e.target.uid { // another workload of the same name
 		s.TargetUID, s.AppliedReplicas, s.LastSuccessfulScaleTime = e.target.uid, nil, nil
 	}
 	s.TargetReplicas, s.ReadyReplicas = new(e.target.replicas), new(e.target.ready)

@@ -22,7 +22,7 @@ func (r *Reconciler) checkStoredCount(e *evaluation) {
 	case s.baseline == nil, t.missing == "" && s.baseline.target == t.uid && s.baseline.replicas == t.replicas:
 	case e.now.Sub(r.lastManaged(e)) > maxAbsence:
 		s.baseline, s.unconfirmed, s.owned = nil, nil, 0
-	case t.scaledByOthers:
+	case t.scaledByOthers():
 		s.owned = t.replicas // the guard rejects that unless it is opened or uninstalled on purpose
 	}
 }

@@ -6,56 +6,65 @@ import (
 	"slices"
 	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
-	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
 )
 
 // maxCacheLag bounds the wait for the cache to see our last write. After it the guarded write
 // alone decides whether the facts were current.
 const maxCacheLag = time.Minute
 
-// target is the Deployment of an AutoScaler.
+// target is the workload of an AutoScaler.
 type target struct {
-	key types.NamespacedName
+	key  types.NamespacedName
+	kind workload.Kind
 	// missing is the reason why there is nothing to scale, and message explains it.
 	missing, message string
 
-	uid             types.UID // empty until the Deployment was found
+	object          *workload.Workload
+	uid             types.UID // empty until the workload was found
 	created         time.Time
 	replicas, ready int32
-	// selector selects the Deployment's pods.
-	selector *metav1.LabelSelector
-	// scaledByUs: the last change of the replica count was a /scale write of ours.
-	scaledByUs bool
-	// scaledByOthers: it was a /scale write of somebody else, such as kubectl scale.
-	scaledByOthers bool
+	// unset: a deploy has removed a custom resource's count, which is restored. Until then it counts as 1.
+	unset bool
+	// selector selects the workload's pods. It is nil if they are unknown or not needed.
+	selector labels.Selector
+	// scaledBy is the field manager of the last change of the replica count, if that was a /scale write.
+	scaledBy string
 	// unowned: no field manager owns the replica count.
 	unowned bool
 	// setBy names the other field managers that own the replica count.
 	setBy []string
-	// failure is why the Deployment cannot create pods, such as an exceeded quota.
+	// failure is why the workload cannot create pods, such as an exceeded quota.
 	failure string
+}
+
+// scaledByUs reports whether the last change of the replica count was a /scale write of ours.
+func (t *target) scaledByUs() bool { return t.scaledBy == FieldManager }
+
+// scaledByOthers reports whether it was a /scale write of somebody else, such as kubectl scale.
+func (t *target) scaledByOthers() bool { return t.scaledBy != "" && !t.scaledByUs() }
+
+func targetOf(a *v1alpha1.AutoScaler) workload.Key { return workload.KeyOf(a.Spec.TargetRef) }
+
+// workload identifies the target, whether or not it exists.
+func (e *evaluation) workload() workload.Key { return targetOf(e.autoScaler) }
+
+// bindingName is the name of the target's ScaleBinding, and of its lock.
+func (e *evaluation) bindingName() types.NamespacedName {
+	return types.NamespacedName{Namespace: e.autoScaler.Namespace, Name: e.workload().BindingName()}
 }
 
 func (r *Reconciler) findTarget(ctx context.Context, e *evaluation) (bool, error) {
 	t := &e.target
-	t.key = types.NamespacedName{Namespace: e.autoScaler.Namespace, Name: e.autoScaler.Spec.TargetRef.Name}
-	var d appsv1.Deployment
-	err := r.Client.Get(ctx, t.key, &d)
-	switch {
-	case apierrors.IsNotFound(err):
-		t.missing, t.message = v1alpha1.ReasonTargetNotFound, fmt.Sprintf("there is no Deployment %q in namespace %q", t.key.Name, t.key.Namespace)
-	case err != nil:
+	w, err := r.readTarget(ctx, e)
+	if err != nil {
 		return true, err
-	case d.DeletionTimestamp != nil:
-		t.missing, t.message = v1alpha1.ReasonTargetTerminating, fmt.Sprintf("Deployment %q is being deleted", d.Name)
 	}
 	if t.missing != "" {
 		r.unsubscribe(nameOf(e.autoScaler))
@@ -63,45 +72,67 @@ func (r *Reconciler) findTarget(ctx context.Context, e *evaluation) (bool, error
 		e.state.contention = nil
 		return true, nil
 	}
-	if e.state.outdated(&d) {
+	if e.state.outdated(w) {
 		if e.now.Sub(e.state.applied.at) < maxCacheLag {
 			e.unchanged, e.requeueAfter = true, conflictDelay
 			return true, nil
 		}
 		e.state.baseline, e.state.contention = nil, nil
 	}
-	t.uid, t.created, t.selector = d.UID, d.CreationTimestamp.Time, d.Spec.Selector
-	t.replicas, t.ready = replicas(&d), d.Status.ReadyReplicas
+	t.describe(w)
 	if t.replicas == 0 {
 		e.state.suspend()
 	}
-	managers := binding.ReplicaManagers(&d)
-	t.scaledByUs, t.unowned = scaledByUs(&d), len(managers) == 0
-	t.scaledByOthers = !t.scaledByUs && slices.ContainsFunc(d.ManagedFields, isScaleWrite)
-	t.setBy = slices.DeleteFunc(managers, func(name string) bool { return name == FieldManager })
-	for _, c := range d.Status.Conditions {
-		if c.Type == appsv1.DeploymentReplicaFailure && c.Status == corev1.ConditionTrue {
-			t.failure = c.Message
-		}
-	}
 	r.checkStoredCount(e)
 	if known := e.state.baseline; e.autoScaler.Status.TargetUID != t.uid && (known == nil || known.target != t.uid) {
-		e.state.contention = nil // of another Deployment
+		e.state.contention = nil // of another workload
 	}
 	return false, nil
 }
 
-// scaledByUs reports whether the last change of the replica count was a /scale write of ours.
-// A later change by anyone else removes the field from that entry.
-func scaledByUs(d *appsv1.Deployment) bool {
-	return slices.ContainsFunc(d.ManagedFields, func(f metav1.ManagedFieldsEntry) bool {
-		return f.Manager == FieldManager && isScaleWrite(f)
-	})
+// readTarget returns the workload, or notes in the target why there is nothing to scale.
+func (r *Reconciler) readTarget(ctx context.Context, e *evaluation) (*workload.Workload, error) {
+	t, key := &e.target, e.workload()
+	t.key = types.NamespacedName{Namespace: e.autoScaler.Namespace, Name: key.Name()}
+	kind, notEnabled := r.Kinds.Of(e.autoScaler.Spec.TargetRef)
+	if notEnabled != nil {
+		t.missing, t.message = v1alpha1.ReasonKindNotEnabled, notEnabled.Error()
+		return nil, nil //nolint:nilerr // a kind that is not enabled is a fact of the evaluation
+	}
+	t.kind = kind
+	w, err := workload.Get(ctx, r.Workloads, kind, t.key)
+	switch {
+	case meta.IsNoMatchError(err):
+		t.missing, t.message = v1alpha1.ReasonTargetNotFound, fmt.Sprintf("the cluster does not serve %s of %s; install its CRD", kind.Kind, kind.APIVersion)
+	case apierrors.IsNotFound(err):
+		t.missing, t.message = v1alpha1.ReasonTargetNotFound, fmt.Sprintf("there is no %s in namespace %q", key.Describe(), t.key.Namespace)
+	case err != nil:
+		return nil, err
+	case w.GetDeletionTimestamp() != nil:
+		t.missing, t.message = v1alpha1.ReasonTargetTerminating, key.Describe()+" is being deleted"
+	case !w.HasReplicas && !e.ownedCountOf(w):
+		t.missing, t.message = v1alpha1.ReasonReplicasNotSet, fmt.Sprintf("%s has no %s, so its replica count is unknown; set it once: kubectl -n %s scale %s/%s --replicas=N",
+			key.Describe(), kind.ReplicasField(), t.key.Namespace, kind.GroupResource(), t.key.Name)
+	}
+	return w, nil
 }
 
-func isScaleWrite(f metav1.ManagedFieldsEntry) bool {
-	return f.Subresource == "scale" && binding.OwnsReplicas(&f)
+// ownedCountOf reports whether this AutoScaler owned a workload's count at its last evaluation.
+func (e *evaluation) ownedCountOf(w *workload.Workload) bool {
+	known := e.state.baseline
+	return known != nil && known.target == w.GetUID() && !e.paused() && !e.mayHaveBeenInactive()
 }
 
-// replicas is the count that a Deployment asks for: 1 where it names none.
-func replicas(d *appsv1.Deployment) int32 { return ptr.Deref(d.Spec.Replicas, 1) }
+func (t *target) describe(w *workload.Workload) {
+	t.object, t.uid, t.created = w, w.GetUID(), w.GetCreationTimestamp().Time
+	t.replicas, t.ready, t.failure = w.Replicas, w.Ready, w.Failure()
+	if t.unset = !w.HasReplicas; t.unset {
+		t.replicas = 1
+	}
+	if !w.HasReady {
+		t.ready = t.replicas // unless the pods tell more
+	}
+	managers := w.FieldManagers()
+	t.scaledBy, t.unowned = w.ScaledBy(), len(managers) == 0
+	t.setBy = slices.DeleteFunc(managers, func(name string) bool { return name == FieldManager })
+}

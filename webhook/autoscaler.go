@@ -17,11 +17,12 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/webhook/rules"
 )
 
 // AutoScalerValidator admits AutoScalers. If there are no errors, its last step claims the replica
-// count of the Deployment.
+// count of the workload.
 //
 // It looks up other objects by name or index in the cache, so its cost does not grow with their
 // number.
@@ -31,6 +32,8 @@ type AutoScalerValidator struct {
 	Managers     ManagerFinder
 	Limits       v1alpha1.Limits
 	Defaults     v1alpha1.Defaults
+	// Kinds are the kinds of workloads that the platform has enabled. Cached and Live must read them all.
+	Kinds workload.Kinds
 	// MetricsAPIs are the optional metrics APIs that the platform has enabled.
 	MetricsAPIs v1alpha1.MetricsAPIs
 	// Rules of the platform, or nil.
@@ -43,7 +46,7 @@ type AutoScalerValidator struct {
 	Namespaces []string
 }
 
-// ManagerFinder returns a *binding.ManagerError if another replica manager scales a Deployment.
+// ManagerFinder returns a *binding.ManagerError if another replica manager scales a workload.
 type ManagerFinder interface {
 	Find(ctx context.Context, namespace, target string) error
 	FindLive(ctx context.Context, namespace, target string) error
@@ -77,7 +80,7 @@ func (v *AutoScalerValidator) ValidateUpdate(ctx context.Context, old, a *v1alph
 	}
 	r, err := v.validate(ctx, old, a)
 	if len(r.errs) == 0 && a.Spec.DryRun && v.holds(ctx, old) {
-		r.warnings = append(r.warnings, fmt.Sprintf(warnStopsScaling, old.Spec.TargetRef.Name))
+		r.warnings = append(r.warnings, fmt.Sprintf(warnStopsScaling, targetOf(old).Describe()))
 	}
 	return v.respond(ctx, a, r, err)
 }
@@ -125,7 +128,7 @@ func (v *AutoScalerValidator) checkName(ctx context.Context, reader client.Reade
 	return client.IgnoreNotFound(err)
 }
 
-// validate checks a new AutoScaler (old is nil) or an update. If a asks for a Deployment that old does
+// validate checks a new AutoScaler (old is nil) or an update. If a asks for a workload that old does
 // not ask for, it claims that one. Other updates may keep the errors of old.
 func (v *AutoScalerValidator) validate(ctx context.Context, old, a *v1alpha1.AutoScaler) (r result, err error) {
 	if r.errs, err = v.validateSpec(ctx, a); err != nil {
@@ -134,7 +137,7 @@ func (v *AutoScalerValidator) validate(ctx context.Context, old, a *v1alpha1.Aut
 	if err := v.limitPerTarget(ctx, old, a, &r); err != nil {
 		return r, err
 	}
-	newClaim := wantsClaim(a) && (old == nil || !wantsClaim(old) || old.Spec.TargetRef.Name != a.Spec.TargetRef.Name)
+	newClaim := wantsClaim(a) && (old == nil || !wantsClaim(old) || targetOf(old) != targetOf(a))
 	if old != nil && !newClaim && len(r.errs) > 0 {
 		known, err := v.validateSpec(ctx, old)
 		if err != nil {
@@ -159,16 +162,16 @@ func (v *AutoScalerValidator) validate(ctx context.Context, old, a *v1alpha1.Aut
 func wantsClaim(a *v1alpha1.AutoScaler) bool { return !a.Spec.DryRun && a.DecodeError == "" }
 
 func (v *AutoScalerValidator) limitPerTarget(ctx context.Context, old, a *v1alpha1.AutoScaler, r *result) error {
-	if old != nil && old.Spec.TargetRef.Name == a.Spec.TargetRef.Name {
+	if old != nil && targetOf(old) == targetOf(a) {
 		return nil
 	}
 	var others v1alpha1.AutoScalerList
 	err := v.Cached.List(ctx, &others, client.InNamespace(a.Namespace), client.Limit(binding.MaxPerTarget),
-		client.MatchingFields{binding.AutoScalerTarget: a.Spec.TargetRef.Name})
+		client.MatchingFields{binding.AutoScalerTarget: string(targetOf(a))})
 	if err == nil && len(others.Items) == binding.MaxPerTarget {
 		r.errs = append(r.errs, field.Forbidden(targetPath, fmt.Sprintf(
-			"Deployment %q already has %d AutoScalers, the maximum; delete one of them first (kubectl -n %s get autoscalers)",
-			a.Spec.TargetRef.Name, binding.MaxPerTarget, a.Namespace)))
+			"%s already has %d AutoScalers, the maximum; delete one of them first (kubectl -n %s get autoscalers)",
+			targetOf(a).Describe(), binding.MaxPerTarget, a.Namespace)))
 	}
 	return err
 }

@@ -15,9 +15,12 @@ import (
 	"example.com/platform/autoscale-operator/webhook/rules"
 )
 
-// validateSpec returns the errors in the spec itself and in its use of MetricProfiles and metrics APIs.
+// validateSpec returns the errors in the spec itself and in its use of kinds, MetricProfiles and metrics APIs.
 func (v *AutoScalerValidator) validateSpec(ctx context.Context, a *v1alpha1.AutoScaler) (field.ErrorList, error) {
 	errs := spec.ValidateAutoScaler(a, v.Limits)
+	if _, err := v.Kinds.Of(a.Spec.TargetRef); err != nil {
+		errs = append(errs, field.Forbidden(field.NewPath("spec", "targetRef", "kind"), err.Error()))
+	}
 	for i := range a.Spec.Metrics {
 		source := a.Spec.Metrics[i].SourceType()
 		if key := v.MetricsAPIs.MissingFor(source); key != "" {

@@ -13,6 +13,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
 )
 
 // claim makes a the owner of its target's replica count, for the UID that is about to be stored. If
@@ -41,7 +42,7 @@ func (v *AutoScalerValidator) claim(ctx context.Context, a *v1alpha1.AutoScaler,
 		}
 		return v.addConflict(a, r, err)
 	}
-	err = v.Cached.Get(ctx, targetOf(a), &v1alpha1.ScaleBinding{})
+	err = v.Cached.Get(ctx, bindingKey(a), &v1alpha1.ScaleBinding{})
 	if client.IgnoreNotFound(err) != nil {
 		return err
 	}
@@ -77,12 +78,14 @@ func (v *AutoScalerValidator) mayWait(a *v1alpha1.AutoScaler) bool {
 // findManager returns a *binding.ManagerError only if the API server confirms what the cache has. A
 // manager that the cache does not have yet is found when the claim is confirmed.
 func (v *AutoScalerValidator) findManager(ctx context.Context, a *v1alpha1.AutoScaler) error {
-	if err := v.Managers.Find(ctx, a.Namespace, a.Spec.TargetRef.Name); err == nil {
+	if err := v.Managers.Find(ctx, a.Namespace, string(targetOf(a))); err == nil {
 		return nil
 	}
-	return v.Managers.FindLive(ctx, a.Namespace, a.Spec.TargetRef.Name)
+	return v.Managers.FindLive(ctx, a.Namespace, string(targetOf(a)))
 }
 
-func targetOf(a *v1alpha1.AutoScaler) types.NamespacedName {
-	return types.NamespacedName{Namespace: a.Namespace, Name: a.Spec.TargetRef.Name}
+func targetOf(a *v1alpha1.AutoScaler) workload.Key { return workload.KeyOf(a.Spec.TargetRef) }
+
+func bindingKey(a *v1alpha1.AutoScaler) types.NamespacedName {
+	return types.NamespacedName{Namespace: a.Namespace, Name: targetOf(a).BindingName()}
 }

@@ -44,7 +44,7 @@ func (v *AutoScalerValidator) authorizeTakeover(ctx context.Context, a *v1alpha1
 		return t, nil
 	}
 	var b v1alpha1.ScaleBinding // without one the epoch is 0
-	if err := client.IgnoreNotFound(v.Live.Get(ctx, targetOf(a), &b)); err != nil {
+	if err := client.IgnoreNotFound(v.Live.Get(ctx, bindingKey(a), &b)); err != nil {
 		return t, err
 	}
 	owner := lastOwner(&b)
@@ -97,17 +97,17 @@ func (t *takeover) review(ctx context.Context, r *result) error {
 	answer, err := t.Access.Create(ctx, &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{
 		User: t.user.Username, UID: t.user.UID, Groups: t.user.Groups, Extra: extra,
 		ResourceAttributes: &authorizationv1.ResourceAttributes{
-			Namespace: t.a.Namespace, Verb: VerbClaim, Name: t.a.Spec.TargetRef.Name,
+			Namespace: t.a.Namespace, Verb: VerbClaim, Name: bindingKey(t.a).Name,
 			Group: v1alpha1.GroupVersion.Group, Version: v1alpha1.GroupVersion.Version, Resource: "scalebindings",
 		},
 	}}, metav1.CreateOptions{})
 	if err != nil {
-		return fmt.Errorf("reviewing whether %q may take over Deployment %s: %w", t.user.Username, targetOf(t.a), err)
+		return fmt.Errorf("reviewing whether %q may take over ScaleBinding %s: %w", t.user.Username, bindingKey(t.a), err)
 	}
 	if !answer.Status.Allowed {
 		r.errs = append(r.errs, field.Forbidden(targetPath, fmt.Sprintf(
-			"the replica count of Deployment %q %s; to take it over, %q needs the verb %q on scalebindings.%s %s in namespace %q",
-			t.a.Spec.TargetRef.Name, t.previous, t.user.Username, VerbClaim, v1alpha1.GroupVersion.Group, t.a.Spec.TargetRef.Name, t.a.Namespace)))
+			"the replica count of %s %s; to take it over, %q needs the verb %q on scalebindings.%s %s in namespace %q",
+			targetOf(t.a).Describe(), t.previous, t.user.Username, VerbClaim, v1alpha1.GroupVersion.Group, bindingKey(t.a).Name, t.a.Namespace)))
 	}
 	return nil
 }

@@ -7,12 +7,12 @@ import (
 	"slices"
 	"sync"
 
-	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/scaling/kubepods"
 	"example.com/platform/autoscale-operator/scaling/spec"
 )
@@ -29,13 +29,7 @@ const (
 // metricWarnings finds what will keep a metric from being used.
 func (v *AutoScalerValidator) metricWarnings(ctx context.Context, a *v1alpha1.AutoScaler) []string {
 	// The cache keeps no pod templates, so this is a request, and is made only for a metric that needs it.
-	template := sync.OnceValue(func() *corev1.Pod {
-		var d appsv1.Deployment
-		if v.Live.Get(ctx, targetOf(a), &d) != nil {
-			return nil
-		}
-		return podOf(&d)
-	})
+	template := sync.OnceValue(func() *corev1.Pod { return v.podOfTarget(ctx, a) })
 	var warnings []string
 	for i := range a.Spec.Metrics {
 		m := &a.Spec.Metrics[i]
@@ -61,10 +55,23 @@ func (v *AutoScalerValidator) metricWarnings(ctx context.Context, a *v1alpha1.Au
 	return warnings
 }
 
-// podOf returns a pod of the Deployment as the API server would default it: a limit stands in for a
+// podOfTarget returns nil if the workload cannot be read or has no pod template.
+func (v *AutoScalerValidator) podOfTarget(ctx context.Context, a *v1alpha1.AutoScaler) *corev1.Pod {
+	kind, err := v.Kinds.Of(a.Spec.TargetRef)
+	if err != nil {
+		return nil
+	}
+	w, err := workload.Get(ctx, v.Live, kind, workloadOf(a))
+	if err != nil || w.Template() == nil {
+		return nil
+	}
+	return podOf(w.Template())
+}
+
+// podOf returns a pod of a template as the API server would default it: a limit stands in for a
 // missing request.
-func podOf(d *appsv1.Deployment) *corev1.Pod {
-	pod := &corev1.Pod{Spec: *d.Spec.Template.Spec.DeepCopy()}
+func podOf(template *corev1.PodTemplateSpec) *corev1.Pod {
+	pod := &corev1.Pod{Spec: *template.Spec.DeepCopy()}
 	defaultRequests := func(r *corev1.ResourceRequirements) {
 		requests := corev1.ResourceList{}
 		maps.Copy(requests, r.Limits)

@@ -10,16 +10,19 @@ type AutoScalerStatus struct {
 	// observedGeneration is the most recent generation of the spec that the operator has evaluated.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
-	// targetUID is the UID of the Deployment.
+	// targetUID is the UID of the workload.
 	// +optional
 	TargetUID types.UID `json:"targetUID,omitempty"`
-	// targetReplicas is the Deployment's spec.replicas as of the last evaluation that changed this
-	// status.
+	// targetReplicas is the workload's replica count as of the last evaluation that changed this status.
 	// +optional
 	TargetReplicas *int32 `json:"targetReplicas,omitempty"`
-	// readyReplicas is the Deployment's status.readyReplicas.
+	// readyReplicas is the number of the workload's pods that are ready.
 	// +optional
 	ReadyReplicas *int32 `json:"readyReplicas,omitempty"`
+	// idle means that the workload has no replicas because there is no work, and is woken when there is.
+	// It is not set for a workload that someone stopped by scaling it to 0.
+	// +optional
+	Idle bool `json:"idle,omitempty"`
 	// load is each metric's value and target at the last decision, for example "57%/60%". While
 	// the replica count stays the same, it is updated at most every 5 minutes.
 	// +optional
@@ -29,7 +32,7 @@ type AutoScalerStatus struct {
 	// +optional
 	RecommendedReplicas *int32 `json:"recommendedReplicas,omitempty"`
 	// desiredReplicas is the recommendation after bounds and stabilization. The replica count moves
-	// toward it in steps. While the Deployment is missing, it is the count that the Deployment gets
+	// toward it in steps. While the workload is missing, it is the count that the workload gets
 	// when it is recreated.
 	// +optional
 	DesiredReplicas *int32 `json:"desiredReplicas,omitempty"`
@@ -92,9 +95,9 @@ type Contention struct {
 
 // Shadow is the simulated replica count of a dry run.
 type Shadow struct {
-	// targetUID is the UID of the Deployment.
+	// targetUID is the UID of the workload.
 	TargetUID types.UID `json:"targetUID"`
-	// replicas is the replica count that the Deployment would have.
+	// replicas is the replica count that the workload would have.
 	Replicas int32 `json:"replicas"`
 	// divergence is replicas minus targetReplicas.
 	Divergence int32 `json:"divergence"`

@@ -23,7 +23,7 @@ const (
 // MaxReplicasCeiling is the schema's maximum for maxReplicas. The operator's configuration has a lower one.
 const MaxReplicasCeiling = 100000
 
-// AutoScaler scales a Deployment in its namespace based on CPU, memory, other metrics or schedules.
+// AutoScaler scales a workload in its namespace based on CPU, memory, other metrics or schedules.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -43,6 +43,7 @@ const MaxReplicasCeiling = 100000
 // +kubebuilder:printcolumn:name="Max-Now",type=integer,JSONPath=`.status.lastDecision.maxReplicas`,priority=1
 // +kubebuilder:printcolumn:name="Metrics",type=string,JSONPath=`.status.conditions[?(@.type=="MetricsAvailable")].reason`,priority=1
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
+// +kubebuilder:printcolumn:name="Kind",type=string,JSONPath=`.spec.targetRef.kind`,priority=1
 type AutoScaler struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
@@ -73,14 +74,17 @@ type AutoScalerList struct {
 // +kubebuilder:validation:XValidation:rule="self.maxReplicas >= self.minReplicas",message="maxReplicas must be at least minReplicas",fieldPath=".maxReplicas"
 // +kubebuilder:validation:XValidation:rule="!has(self.fallback) || self.fallback.floorReplicas <= self.maxReplicas",message="floorReplicas must be at most maxReplicas",fieldPath=".fallback.floorReplicas"
 // +kubebuilder:validation:XValidation:rule="has(self.metrics) && size(self.metrics) > 0 || has(self.schedules) && size(self.schedules) > 0",message="add at least one metric, or a schedule to scale by time alone",fieldPath=".metrics"
+// +kubebuilder:validation:XValidation:rule="!has(self.scaleToZero) || self.minReplicas == 0",message="needs minReplicas: 0; set that, or leave this out",fieldPath=".scaleToZero"
+// +kubebuilder:validation:XValidation:rule="!has(self.scaleToZero) || !has(self.scaleToZero.minActiveReplicas) || self.scaleToZero.minActiveReplicas <= self.maxReplicas",message="minActiveReplicas must be at most maxReplicas",fieldPath=".scaleToZero.minActiveReplicas"
 type AutoScalerSpec struct {
-	// targetRef is the apps/v1 Deployment to scale, in the same namespace.
+	// targetRef is the workload to scale, in the same namespace.
 	// +required
 	TargetRef TargetReference `json:"targetRef"`
 
-	// minReplicas is the lower limit for the replica count, at least 1. A Deployment that is scaled to
-	// 0 manually stays at 0.
-	// +kubebuilder:validation:Minimum=1
+	// minReplicas is the lower limit for the replica count. With 0, an idle workload is scaled to zero,
+	// which needs a metric with an activationThreshold, or schedules. A workload that is scaled to 0
+	// manually stays at 0.
+	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=100000
 	// +kubebuilder:default=1
 	// +optional
@@ -118,12 +122,12 @@ type AutoScalerSpec struct {
 	PauseReason string `json:"pauseReason,omitempty"`
 
 	// dryRun makes the AutoScaler compute recommendations without scaling. A dry run can run alongside
-	// another autoscaler. status.shadow shows the replica count that the Deployment would have.
+	// another autoscaler. status.shadow shows the replica count that the workload would have.
 	// +optional
 	DryRun bool `json:"dryRun,omitempty"`
 
 	// claimPolicy determines what happens if another AutoScaler, an HPA or another replica manager
-	// already scales the Deployment. With Reject, this AutoScaler is rejected. With Wait, it is created
+	// already scales the workload. With Reject, this AutoScaler is rejected. With Wait, it is created
 	// and takes over when the other one is deleted. Defaults to the platform's setting, or Reject.
 	// +optional
 	ClaimPolicy ClaimPolicy `json:"claimPolicy,omitempty"`
@@ -163,6 +167,32 @@ type AutoScalerSpec struct {
 	// forecast adds replicas ahead of a rise in load, if the load has a daily pattern.
 	// +optional
 	Forecast *Forecast `json:"forecast,omitempty"`
+
+	// scaleToZero has optional settings for an AutoScaler with minReplicas: 0.
+	// +optional
+	ScaleToZero *ScaleToZero `json:"scaleToZero,omitempty"`
+}
+
+// ScaleToZero determines when a workload becomes idle, and how many replicas it has otherwise.
+type ScaleToZero struct {
+	// cooldownSeconds is how long every metric must have been inactive before the workload is scaled to
+	// 0, at most 86400. Defaults to the scale-down window.
+	// +kubebuilder:validation:Minimum=0
+	// +kubebuilder:validation:Maximum=86400
+	// +optional
+	CooldownSeconds *int32 `json:"cooldownSeconds,omitempty"`
+
+	// minActiveReplicas is the lower limit for the replica count while the workload is not idle.
+	// Defaults to 1.
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=100000
+	// +optional
+	MinActiveReplicas int32 `json:"minActiveReplicas,omitempty"`
+
+	// startIdle treats a workload that has 0 replicas when this AutoScaler takes it over as idle, so that
+	// it is woken when there is work. Otherwise such a workload counts as stopped and is left alone.
+	// +optional
+	StartIdle bool `json:"startIdle,omitempty"`
 }
 
 // PausedAt reports whether the AutoScaler is paused at a time.
@@ -170,7 +200,12 @@ func (a *AutoScaler) PausedAt(now time.Time) bool {
 	return a.Spec.Paused && (a.Spec.PausedUntil == nil || now.Before(a.Spec.PausedUntil.Time))
 }
 
-// ClaimPolicy determines what happens if something else already scales the Deployment.
+// StartsIdle reports whether a workload that has no replicas at the takeover counts as idle.
+func (a *AutoScaler) StartsIdle() bool {
+	return a.Spec.ScaleToZero != nil && a.Spec.ScaleToZero.StartIdle
+}
+
+// ClaimPolicy determines what happens if something else already scales the workload.
 //
 // +kubebuilder:validation:Enum=Reject;Wait
 type ClaimPolicy string
@@ -183,23 +218,27 @@ const (
 	ClaimWait ClaimPolicy = "Wait"
 )
 
-// TargetReference identifies a Deployment in the AutoScaler's namespace.
+// TargetReference identifies a workload in the same namespace.
+//
+// +kubebuilder:validation:XValidation:rule="has(self.kind) || !has(self.apiVersion) || self.apiVersion == 'apps/v1'",message="is required with an apiVersion other than apps/v1",fieldPath=".kind"
 type TargetReference struct {
-	// name is the name of the Deployment.
+	// name is the name of the workload.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
 	// +required
 	Name string `json:"name"`
 
-	// apiVersion is optional, and is accepted so that you can copy an HPA's scaleTargetRef.
-	// +kubebuilder:validation:Enum=apps/v1
+	// apiVersion is the API group and version of the workload. Defaults to apps/v1.
+	// +kubebuilder:validation:MaxLength=317
+	// +kubebuilder:validation:Pattern=`^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?v[0-9][a-z0-9]*$`
 	// +optional
 	APIVersion string `json:"apiVersion,omitempty"`
 
-	// kind is optional, and is accepted so that you can copy an HPA's scaleTargetRef. Only Deployments
-	// can be scaled.
-	// +kubebuilder:validation:Enum=Deployment
+	// kind is the kind of the workload. Defaults to Deployment. The platform must list any other kind in
+	// the operator's targetKinds.
+	// +kubebuilder:validation:MaxLength=63
+	// +kubebuilder:validation:Pattern=`^[A-Za-z][A-Za-z0-9]*$`
 	// +optional
 	Kind string `json:"kind,omitempty"`
 }

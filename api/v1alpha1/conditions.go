@@ -10,12 +10,14 @@ const (
 
 	// ReasonManaging: the claim is held, metrics are usable, writes are allowed.
 	ReasonManaging = "Managing"
+	// ReasonIdle: there is no work, so the workload has no replicas. It is woken when there is work again.
+	ReasonIdle = "Idle"
 	// ReasonScaling: a new or changed AutoScaler has just changed the replica count.
 	ReasonScaling = "Scaling"
-	// ReasonInvalidSpec: the spec is refused; nothing is evaluated until it changes.
+	// ReasonInvalidSpec: the spec is invalid; nothing is evaluated until it changes.
 	ReasonInvalidSpec = "InvalidSpec"
-	// ReasonPaused: spec.paused is set, and spec.pausedUntil, where it is set, has not
-	// come; recommendations go on, writes do not.
+	// ReasonPaused: spec.paused is set and spec.pausedUntil has not passed. The AutoScaler
+	// recommends but does not scale.
 	ReasonPaused = "Paused"
 	// ReasonDryRun: spec.dryRun is set; recommendations only.
 	ReasonDryRun = "DryRun"
@@ -23,56 +25,59 @@ const (
 	ReasonNotEvaluated = "NotEvaluated"
 )
 
-// ConditionBound: this AutoScaler owns the Deployment's replica count.
+// ConditionBound: this AutoScaler owns the workload's replica count.
 const (
 	ConditionBound = "Bound"
 
 	// ReasonClaimHeld: the ScaleBinding names this AutoScaler and was confirmed.
 	ReasonClaimHeld = "ClaimHeld"
 	// ReasonManagersUnknown: the claim is held, but other replica managers of some kind
-	// cannot be looked for, as without the permission to list them.
+	// cannot be listed, for example because RBAC forbids it.
 	ReasonManagersUnknown = "ManagersUnknown"
 	// ReasonHeldByAnother: another AutoScaler owns the replica count.
 	ReasonHeldByAnother = "HeldByAnother"
 	// ReasonWaitingForRelease: another AutoScaler owns the replica count, or an HPA or
-	// another replica manager scales the Deployment; this one takes over when that goes
+	// another replica manager scales the workload; this one takes over when that goes
 	// (claimPolicy Wait).
 	ReasonWaitingForRelease = "WaitingForRelease"
-	// ReasonConflictingHPA: a HorizontalPodAutoscaler targets the Deployment.
+	// ReasonConflictingHPA: a HorizontalPodAutoscaler targets the workload.
 	ReasonConflictingHPA = "ConflictingHPA"
 	// ReasonConflictingManager: another registered replica manager targets the
 	// Deployment, such as a KEDA ScaledObject.
 	ReasonConflictingManager = "ConflictingManager"
 )
 
-// ConditionTargetAvailable: the Deployment exists and can be managed.
+// ConditionTargetAvailable: the workload exists and can be managed.
 const (
 	ConditionTargetAvailable = "TargetAvailable"
 
-	// ReasonTargetFound: the Deployment exists.
+	// ReasonTargetFound: the workload exists.
 	ReasonTargetFound = "TargetFound"
-	// ReasonTargetNotFound: there is no such Deployment in the namespace.
+	// ReasonTargetNotFound: there is no such workload in the namespace.
 	ReasonTargetNotFound = "TargetNotFound"
-	// ReasonTargetTerminating: the Deployment is being deleted.
+	// ReasonKindNotEnabled: the operator's configuration does not list the workload's kind.
+	ReasonKindNotEnabled = "KindNotEnabled"
+	// ReasonReplicasNotSet: the workload is a custom resource whose replica count is not set, so its scale
+	// subresource cannot be read.
+	ReasonReplicasNotSet = "ReplicasNotSet"
+	// ReasonTargetTerminating: the workload is being deleted.
 	ReasonTargetTerminating = "TargetTerminating"
-	// ReasonTargetAtZero: a person scaled the Deployment to 0; it is left
+	// ReasonTargetAtZero: a person scaled the workload to 0; it is left
 	// alone until somebody scales it to 1 or more.
 	ReasonTargetAtZero = "TargetAtZero"
-	// ReasonReplicaFailure: the Deployment cannot create all its pods, for example because of a
+	// ReasonReplicaFailure: the workload cannot create all its pods, for example because of a
 	// ResourceQuota.
 	ReasonReplicaFailure = "ReplicaFailure"
 )
 
-// ConditionMetricsAvailable: every metric has a valid sample. While false the
-// reason is that of the first metric that has none: one of these, or of the package
-// scaling/prometheus.
+// ConditionMetricsAvailable: every metric has a valid sample. Otherwise the reason is that of the first
+// metric without one. Its source may have further reasons; see package scaling/prometheus.
 const (
 	ConditionMetricsAvailable = "MetricsAvailable"
 
 	// ReasonSamplesValid: every metric's sample is valid.
 	ReasonSamplesValid = "SamplesValid"
-	// ReasonAwaitingSamples: the metrics have been asked, and not all have been answered
-	// for the first time.
+	// ReasonAwaitingSamples: at least one metric has not had its first sample yet.
 	ReasonAwaitingSamples = "AwaitingSamples"
 	// ReasonProfileNotFound: a metricProfileRef names no MetricProfile.
 	ReasonProfileNotFound = "ProfileNotFound"
@@ -90,7 +95,7 @@ const (
 	ReasonPodsForbidden = "PodsForbidden"
 	// ReasonPodsUnavailable: the pods cannot be listed for another reason.
 	ReasonPodsUnavailable = "PodsUnavailable"
-	// ReasonInvalidSelector: the Deployment's selector is empty or invalid, so its pods are unknown.
+	// ReasonInvalidSelector: the workload's selector is empty or invalid, so its pods are unknown.
 	ReasonInvalidSelector = "InvalidSelector"
 	// ReasonNoMeasuredPods: no pod is running with a usable sample.
 	ReasonNoMeasuredPods = "NoMeasuredPods"
@@ -122,7 +127,7 @@ const (
 	ReasonScaleReady = "ScaleReady"
 	// ReasonForbidden: the operator's account lacks a permission that it needs here.
 	ReasonForbidden = "Forbidden"
-	// ReasonScaleConflict: the Deployment changed between decision and write; the
+	// ReasonScaleConflict: the workload changed between decision and write; the
 	// decision was dropped.
 	ReasonScaleConflict = "ScaleConflict"
 	// ReasonScaleFailed: the write failed for another reason.
@@ -145,7 +150,7 @@ const (
 	ReasonDailyPattern = "DailyPattern"
 	// ReasonNoDailyPattern: the load does not repeat itself daily, or too few days are known.
 	ReasonNoDailyPattern = "NoDailyPattern"
-	// ReasonMostlyUnneeded: the forecast costs more than it brings, because most of the replicas that it
+	// ReasonMostlyUnneeded: the forecast costs more than it helps, because most of the replicas that it
 	// adds are not needed.
 	ReasonMostlyUnneeded = "MostlyUnneeded"
 	// ReasonNoHistory: no metric has a past load that a forecast could be made from.

@@ -37,18 +37,19 @@ func (b *ScaleBinding) UnmarshalJSON(data []byte) error {
 	return err
 }
 
-// UnmarshalJSON implements json.Unmarshaler. It accepts a number for targetPerReplica.
+// UnmarshalJSON implements json.Unmarshaler. It accepts numbers for targetPerReplica and activationThreshold.
 func (m *MetricSpec) UnmarshalJSON(data []byte) error {
 	type plain MetricSpec
 	var decoded struct {
 		plain
-		TargetPerReplica Quantity `json:"targetPerReplica"`
+		TargetPerReplica    Quantity `json:"targetPerReplica"`
+		ActivationThreshold Quantity `json:"activationThreshold"`
 	}
 	if err := kjson.Unmarshal(data, &decoded); err != nil {
 		return err
 	}
 	*m = MetricSpec(decoded.plain)
-	m.TargetPerReplica = string(decoded.TargetPerReplica)
+	m.TargetPerReplica, m.ActivationThreshold = string(decoded.TargetPerReplica), string(decoded.ActivationThreshold)
 	return nil
 }
 

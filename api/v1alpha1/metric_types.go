@@ -61,6 +61,17 @@ type MetricSpec struct {
 	// +optional
 	TargetPerReplica string `json:"targetPerReplica,omitempty"`
 
+	// activationThreshold is the value above which there is work, for an AutoScaler with minReplicas: 0.
+	// It is a quantity in the unit of the metric, for example 0 or 10. The metric must be measured outside
+	// the pods, like the length of a queue.
+	// +kubebuilder:validation:Type=""
+	// +kubebuilder:validation:XIntOrString
+	// +kubebuilder:validation:MaxLength=21
+	// +kubebuilder:validation:Pattern=`^(0|[1-9][0-9]{0,11})(\.[0-9]{1,6})?([mkMGT]|[KMGT]i)?$`
+	// +kubebuilder:validation:XValidation:rule="type(self) != int || self >= 0 && self <= 999999999999",message="must be 0 or more and have at most 12 digits; use a suffix such as T or Ti for more"
+	// +optional
+	ActivationThreshold string `json:"activationThreshold,omitempty"`
+
 	// resource is the CPU or memory usage of the pods. It needs metrics-server, but no Prometheus.
 	// +optional
 	Resource *ResourceMetricSource `json:"resource,omitempty"`

@@ -13,14 +13,16 @@ import (
 // forever. The CRD's schema has the same patterns and lengths.
 var (
 	decimal    = regexp.MustCompile(`^([1-9][0-9]{0,11}(\.[0-9]{1,6})?|0\.0{0,5}[1-9][0-9]{0,5})([mkMGT]|[KMGT]i)?$`)
+	threshold  = regexp.MustCompile(`^(0|[1-9][0-9]{0,11})(\.[0-9]{1,6})?([mkMGT]|[KMGT]i)?$`)
 	share      = regexp.MustCompile(`^(0(\.[0-9]{1,6})?|1(\.0{1,6})?|(0|[1-9][0-9]{0,2}|1000)m)$`)
 	percentage = regexp.MustCompile(`^[1-9][0-9]{0,3}%$`)
 )
 
 var (
-	errDecimal = errors.New(`must be a number above 0 with at most 12 digits before and 6 after the point, such as "100" or "0.5", and optionally one of the suffixes m, k, M, G, T, Ki, Mi, Gi and Ti`)
-	errShare   = errors.New(`must be a share from 0 to 1 with at most 6 digits after the point, as "0.1"; a trailing m divides by 1000, so "100m" is 0.1`)
-	errStep    = errors.New(`must be a number of replicas from 1 to 100000, or a percentage of them, as "100%"`)
+	errDecimal   = errors.New(`must be a number above 0 with at most 12 digits before and 6 after the point, such as "100" or "0.5", and optionally one of the suffixes m, k, M, G, T, Ki, Mi, Gi and Ti`)
+	errThreshold = errors.New(`must be a number from 0 up with at most 12 digits before and 6 after the point, such as "0" or "0.5", and optionally one of the suffixes m, k, M, G, T, Ki, Mi, Gi and Ti`)
+	errShare     = errors.New(`must be a share from 0 to 1 with at most 6 digits after the point, as "0.1"; a trailing m divides by 1000, so "100m" is 0.1`)
+	errStep      = errors.New(`must be a number of replicas from 1 to 100000, or a percentage of them, as "100%"`)
 )
 
 // suffixes maps a suffix to a decimal exponent and a binary factor. Parsing with the exponent keeps
@@ -37,6 +39,14 @@ var suffixes = map[string]struct {
 func ParsePositiveDecimal(s string) (float64, error) {
 	if len(s) > 21 || !decimal.MatchString(s) {
 		return 0, errDecimal
+	}
+	return parseWithSuffix(s)
+}
+
+// ParseThreshold returns the value of an activationThreshold. It is finite and not negative.
+func ParseThreshold(s string) (float64, error) {
+	if !threshold.MatchString(s) {
+		return 0, errThreshold
 	}
 	return parseWithSuffix(s)
 }

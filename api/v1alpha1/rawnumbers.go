@@ -16,7 +16,7 @@ import (
 // by the name of their parent.
 var numberFields = map[string][]string{
 	"spec":              {"metrics", "behavior"},
-	"metrics":           {"targetPerReplica", "resource", "containerResource", "pods", "object", "external", "behavior"},
+	"metrics":           {"targetPerReplica", "activationThreshold", "resource", "containerResource", "pods", "object", "external", "behavior"},
 	"resource":          {"target"},
 	"containerResource": {"target"},
 	"pods":              {"target"},
@@ -40,6 +40,19 @@ func (n rawNumber) isStep() bool {
 
 func (n rawNumber) isShare() bool { return n.name == "toleranceUp" || n.name == "toleranceDown" }
 
+// check returns the error of a quantity, threshold or step.
+func (n rawNumber) check(text string) (err error) {
+	switch {
+	case n.isStep():
+		_, _, err = ParseStep(intstr.FromString(text))
+	case n.name == "activationThreshold":
+		_, err = ParseThreshold(text)
+	default:
+		_, err = ParsePositiveDecimal(text)
+	}
+	return err
+}
+
 // UnquotedFractions returns an error for each fraction that is written as a number in the JSON of an
 // AutoScaler's spec.
 func UnquotedFractions(specJSON []byte) field.ErrorList {
@@ -62,11 +75,7 @@ func NumberHints(specJSON []byte) []string {
 		if n.isShare() || json.Unmarshal(n.raw, &text) != nil || text == nil {
 			continue
 		}
-		_, err := ParsePositiveDecimal(*text)
-		if n.isStep() {
-			_, _, err = ParseStep(intstr.FromString(*text))
-		}
-		if err != nil {
+		if err := n.check(*text); err != nil {
 			hints = append(hints, fmt.Sprintf("%s: %v", n.path, err))
 		}
 	}

@@ -11,8 +11,9 @@ const MaxEpoch = 1<<53 - 1
 // MaxTransitions is the length of a ScaleBinding's history.
 const MaxTransitions = 10
 
-// ScaleBinding records the owner of a Deployment's replica count. It has the same name as the
-// Deployment, so there can be only one. Only the operator writes it.
+// ScaleBinding records the owner of a workload's replica count. It is named after the workload, so there
+// can be only one: "web" for a Deployment, and for example "web.statefulset.apps" for another kind. Only
+// the operator writes it.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -27,7 +28,8 @@ const MaxTransitions = 10
 // +kubebuilder:printcolumn:name="Owner-UID",type=string,JSONPath=`.spec.ownerUID`,priority=1
 // +kubebuilder:printcolumn:name="Why",type=string,JSONPath=`.status.transitions[0].reason`,priority=1
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
-// +kubebuilder:validation:XValidation:rule="self.metadata.name == self.spec.targetRef.name",message="metadata.name must equal spec.targetRef.name"
+// +kubebuilder:printcolumn:name="Idle",type=boolean,JSONPath=`.spec.idle`,priority=1
+// +kubebuilder:validation:XValidation:rule="has(self.spec.targetRef.kind) || self.metadata.name == self.spec.targetRef.name",message="metadata.name must equal spec.targetRef.name"
 type ScaleBinding struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
@@ -52,16 +54,16 @@ type ScaleBindingList struct {
 	Items           []ScaleBinding `json:"items"`
 }
 
-// ScaleBindingSpec records who owns a Deployment's replica count.
+// ScaleBindingSpec records who owns a workload's replica count.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.ownerUID) == has(self.ownerRef)",message="ownerRef and ownerUID are set together"
 // +kubebuilder:validation:XValidation:rule="self.epoch >= oldSelf.epoch",message="epoch must not decrease"
 type ScaleBindingSpec struct {
-	// targetRef identifies the Deployment.
+	// targetRef identifies the workload.
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="targetRef cannot change"
 	// +required
 	TargetRef TargetReference `json:"targetRef"`
-	// targetUID is the UID of the Deployment for which the owner was confirmed.
+	// targetUID is the UID of the workload for which the owner was confirmed.
 	// +optional
 	TargetUID types.UID `json:"targetUID,omitempty"`
 	// ownerRef is the AutoScaler that owns the replica count.
@@ -92,6 +94,15 @@ type ScaleBindingSpec struct {
 	// The guard allows it to be recreated, so that the takeover can be rolled back.
 	// +optional
 	Predecessor *ManagerReference `json:"predecessor,omitempty"`
+	// idle means that a replica count of 0 was set by an AutoScaler, which may wake the workload again.
+	// It is recorded before the count is set to 0, and survives a change of the owner.
+	// +optional
+	Idle bool `json:"idle,omitempty"`
+	// idledBy is the field manager that had set the count to 0 before an AutoScaler with startIdle took
+	// over. A 0 that any other client sets through the scale subresource stops the workload.
+	// +kubebuilder:validation:MaxLength=1024
+	// +optional
+	IdledBy string `json:"idledBy,omitempty"`
 }
 
 // ManagerReference identifies a replica manager in the binding's namespace.
@@ -144,11 +155,11 @@ const (
 	PhasePending ScaleBindingPhase = "Pending"
 	// PhaseHeld means that the claim is confirmed.
 	PhaseHeld ScaleBindingPhase = "Held"
-	// PhaseOrphaned means that the Deployment does not exist. The claim is confirmed when it is
+	// PhaseOrphaned means that the workload does not exist. The claim is confirmed when it is
 	// created.
 	PhaseOrphaned ScaleBindingPhase = "Orphaned"
 	// PhaseContended means that another writer changed the replica count, or that another replica
-	// manager scales the Deployment. In the second case, the owner does not change the count.
+	// manager scales the workload. In the second case, the owner does not change the count.
 	PhaseContended ScaleBindingPhase = "Contended"
 )
 
@@ -205,7 +216,7 @@ func (b *ScaleBinding) OwnerStored() bool {
 	return phase == PhaseHeld || phase == PhaseContended || phase == PhaseOrphaned
 }
 
-// Confirmed reports whether the current owner was confirmed for the Deployment with this UID.
+// Confirmed reports whether the current owner was confirmed for the workload with this UID.
 func (b *ScaleBinding) Confirmed(target types.UID) bool {
 	held := b.Phase() == PhaseHeld || b.Phase() == PhaseContended
 	return held && b.Spec.TargetUID == target

@@ -10,7 +10,7 @@ import (
 // server's cost limit for a CEL call. A namespace can have several ScaleGuards.
 const MaxHeldBytes = 350_000
 
-// ScaleGuard lists the Deployments in a namespace whose replica count only the operator may change.
+// ScaleGuard lists the workloads in a namespace whose replica count only the operator may change.
 // The guard's admission policies read it. The operator derives it from the ScaleBindings and
 // recreates it if it is deleted.
 //
@@ -23,7 +23,7 @@ type ScaleGuard struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec lists the held Deployments.
+	// spec lists the held workloads.
 	// +required
 	Spec ScaleGuardSpec `json:"spec"`
 }
@@ -37,17 +37,17 @@ type ScaleGuardList struct {
 	Items           []ScaleGuard `json:"items"`
 }
 
-// ScaleGuardSpec encodes the held Deployments in one string, which CEL searches faster than a map.
+// ScaleGuardSpec encodes the held workloads in one string, which CEL searches faster than a map.
 type ScaleGuardSpec struct {
-	// count is the number of Deployments in held.
+	// count is the number of workloads in held.
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=350000
 	// +required
 	Count int32 `json:"count"`
-	// held lists the Deployments and their AutoScalers, for example "/web=/worker=queue/". The
-	// AutoScaler's name is omitted if it matches the Deployment's. Names cannot contain "/" or "=", so
-	// "/web=" matches only that Deployment. The predecessor of a ScaleBinding follows its Deployment,
-	// as in "/web=/web<hpa:frontend/".
+	// held lists the workloads and their AutoScalers, for example "/web=/StatefulSet.apps:db=db/". The
+	// AutoScaler's name is omitted if it matches a Deployment's. Names cannot contain "/" or "=", so
+	// "/web=" matches only that Deployment. A predecessor and the idle state follow their
+	// workload, as in "/web=/web<hpa:frontend/web@idle/".
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=350000
 	// +required

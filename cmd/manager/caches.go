@@ -10,7 +10,6 @@ import (
 	"time"
 
 	admissionv1 "k8s.io/api/admissionregistration/v1"
-	appsv1 "k8s.io/api/apps/v1"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -22,6 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding/workload"
 )
 
 // caches reports in the readiness check which kinds are not synced, and why. An informer that may list
@@ -55,7 +55,7 @@ type cached struct {
 func (c *caches) start(ctx context.Context, from cache.Cache) error {
 	for _, obj := range []client.Object{
 		&v1alpha1.AutoScaler{}, &v1alpha1.MetricProfile{}, &v1alpha1.ScaleBinding{}, &v1alpha1.ScaleGuard{},
-		&appsv1.Deployment{}, &autoscalingv2.HorizontalPodAutoscaler{},
+		workload.Deployment.NewObject(), &autoscalingv2.HorizontalPodAutoscaler{},
 		&admissionv1.ValidatingWebhookConfiguration{}, &admissionv1.MutatingWebhookConfiguration{},
 	} {
 		if _, err := from.GetInformer(ctx, obj, cache.BlockUntilSynced(false)); err != nil {

@@ -4,11 +4,10 @@ import (
 	"context"
 	"crypto/tls"
 	"crypto/x509"
-	"unique"
+	"errors"
 
 	cmapi "github.com/cert-manager/cert-manager/pkg/apis/certmanager/v1"
 	admissionv1 "k8s.io/api/admissionregistration/v1"
-	appsv1 "k8s.io/api/apps/v1"
 	autoscalingv1 "k8s.io/api/autoscaling/v1"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
@@ -29,7 +28,7 @@ import (
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/cmd/internal/config"
 	"example.com/platform/autoscale-operator/controller"
 	"example.com/platform/autoscale-operator/webhook"
@@ -38,7 +37,7 @@ import (
 func newScheme() *runtime.Scheme {
 	s := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{
-		v1alpha1.AddToScheme, appsv1.AddToScheme, autoscalingv1.AddToScheme, autoscalingv2.AddToScheme, corev1.AddToScheme,
+		v1alpha1.AddToScheme, workload.AddToScheme, autoscalingv1.AddToScheme, autoscalingv2.AddToScheme, corev1.AddToScheme,
 		admissionv1.AddToScheme, apiextensionsv1.AddToScheme, cmapi.AddToScheme,
 	} {
 		utilruntime.Must(add(s))
@@ -72,7 +71,7 @@ func newOperator(restConfig *rest.Config, o *options, cfg *config.Config) (*oper
 	if p.clientset, err = kubernetes.NewForConfigAndClient(restConfig, p.mgr.GetHTTPClient()); err != nil {
 		return nil, err
 	}
-	if err := p.addArbiter(); err != nil {
+	if err := errors.Join(p.addArbiter(), p.addWorkloads()); err != nil {
 		return nil, err
 	}
 	p.arbiter.PreviousLeader, p.arbiter.Departed = leader.previousLeader, p.managers.Departed
@@ -90,7 +89,7 @@ func (p *operator) managerOptions(clientCA *x509.CertPool, leader *lease) ctrl.O
 			NewInformer:                 p.caches.newInformer,
 			DefaultTransform:            cache.TransformStripManagedFields(),
 			ByObject: map[client.Object]cache.ByObject{
-				&appsv1.Deployment{}:                          {Transform: reduceDeployment},
+				workload.Deployment.NewObject():               {Transform: workload.Deployment.Reduce()},
 				&admissionv1.ValidatingWebhookConfiguration{}: ownWebhooks,
 				&admissionv1.MutatingWebhookConfiguration{}:   ownWebhooks,
 			},
@@ -129,42 +128,4 @@ func (p *operator) metricsOptions() metricsserver.Options {
 		options.TLSOpts = []func(*tls.Config){p.useCertificate}
 	}
 	return options
-}
-
-// reduceDeployment keeps what a decision needs, because pod templates are large.
-func reduceDeployment(obj any) (any, error) {
-	d, ok := obj.(*appsv1.Deployment)
-	if !ok {
-		return obj, nil
-	}
-	d.Annotations, d.Labels, d.OwnerReferences, d.Finalizers = nil, nil, nil, nil
-	d.Spec = appsv1.DeploymentSpec{Replicas: d.Spec.Replicas, Selector: d.Spec.Selector}
-	status := appsv1.DeploymentStatus{ReadyReplicas: d.Status.ReadyReplicas}
-	for _, c := range d.Status.Conditions {
-		if c.Type == appsv1.DeploymentReplicaFailure {
-			status.Conditions = append(status.Conditions, c)
-		}
-	}
-	d.Status = status
-	d.ManagedFields = replicaManagers(d.ManagedFields)
-	return d, nil
-}
-
-// onlyReplicas is shared by all cached Deployments.
-var onlyReplicas = metav1.NewFieldsV1(`{"f:spec":{"f:replicas":{}}}`)
-
-// replicaManagers keeps the names of the field managers that set spec.replicas. Equal names share their
-// memory.
-func replicaManagers(entries []metav1.ManagedFieldsEntry) []metav1.ManagedFieldsEntry {
-	var kept []metav1.ManagedFieldsEntry
-	for i := range entries {
-		f := &entries[i]
-		if f.Subresource == "status" || !binding.OwnsReplicas(f) {
-			continue
-		}
-		kept = append(kept, metav1.ManagedFieldsEntry{
-			Manager: unique.Make(f.Manager).Value(), Subresource: unique.Make(f.Subresource).Value(), FieldsV1: onlyReplicas,
-		})
-	}
-	return kept
 }

@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/certs"
 	"example.com/platform/autoscale-operator/cmd/internal/config"
 	"example.com/platform/autoscale-operator/controller"
@@ -36,6 +37,7 @@ type operator struct {
 	caches      *caches
 	certificate *certs.Watcher
 	managers    *binding.Managers
+	workloads   *workload.Cache
 	arbiter     *binding.Arbiter
 }
 
@@ -89,10 +91,8 @@ func drainThenStop(signal context.Context, clk clock.Clock, delay time.Duration,
 // addArbiter decides about ownership for webhooks and reconcilers.
 func (p *operator) addArbiter() (err error) {
 	p.managers, err = binding.NewManagers(binding.ManagersOptions{
-		Cached: p.mgr.GetClient(), Live: p.mgr.GetAPIReader(), Registered: p.config.Managers, Config: p.mgr.GetConfig(),
-		Cache: cache.Options{
-			HTTPClient: p.mgr.GetHTTPClient(), Mapper: p.mgr.GetRESTMapper(), DefaultNamespaces: cachedNamespaces(p.options.watchNamespaces),
-		},
+		Cached: p.mgr.GetClient(), Live: p.mgr.GetAPIReader(), Registered: p.config.Managers,
+		Config: p.mgr.GetConfig(), Cache: p.optionalCache(),
 	})
 	if err != nil {
 		return err
@@ -103,6 +103,23 @@ func (p *operator) addArbiter() (err error) {
 	return p.mgr.Add(p.managers)
 }
 
+// kindCheckInterval is how soon the CRD of an enabled kind is noticed.
+const kindCheckInterval = 10 * time.Second
+
+// addWorkloads watches the enabled kinds of workloads.
+func (p *operator) addWorkloads() error {
+	p.workloads = workload.NewCache(workload.CacheOptions{
+		Kinds: p.config.Kinds(), Cached: p.mgr.GetClient(), Live: p.mgr.GetAPIReader(),
+		Config: p.mgr.GetConfig(), Cache: p.optionalCache(), Interval: kindCheckInterval,
+	})
+	return p.mgr.Add(p.workloads)
+}
+
+// optionalCache configures a cache of kinds that need not be installed.
+func (p *operator) optionalCache() cache.Options {
+	return cache.Options{HTTPClient: p.mgr.GetHTTPClient(), Mapper: p.mgr.GetRESTMapper(), DefaultNamespaces: cachedNamespaces(p.options.watchNamespaces)}
+}
+
 // addWebhooks serves admission on every replica.
 func (p *operator) addWebhooks() error {
 	platformRules, err := rules.New(p.config.Rules, p.config.Defaults.Defaults)
@@ -110,7 +127,7 @@ func (p *operator) addWebhooks() error {
 		return err
 	}
 	autoscalers := &webhook.AutoScalerValidator{
-		Cached: p.mgr.GetClient(), Live: p.mgr.GetAPIReader(), Arbiter: p.arbiter, Managers: p.managers,
+		Cached: p.workloads, Live: p.mgr.GetAPIReader(), Kinds: p.config.Kinds(), Arbiter: p.arbiter, Managers: p.managers,
 		Limits: p.config.Limits, MetricsAPIs: p.config.MetricsAPIs, Defaults: p.config.Defaults.Defaults, Rules: platformRules, FieldManager: controller.FieldManager,
 		Namespaces: p.options.watchNamespaces,
 	}
@@ -128,7 +145,7 @@ func (p *operator) addWebhooks() error {
 func (p *operator) addReconcilers(source *prometheus.Client) error {
 	pods := kubepods.New(p.clientset.CoreV1(), clock.RealClock{})
 	autoscalers := controller.New(controller.Options{
-		Pods: pods, MetricsAPIs: p.config.MetricsAPIs,
+		Kinds: p.config.Kinds(), Workloads: p.workloads, Pods: pods, MetricsAPIs: p.config.MetricsAPIs,
 		Client: p.mgr.GetClient(), Arbiter: p.arbiter, Managers: p.managers,
 		Events: p.mgr.GetEventRecorder(controller.FieldManager), Limits: p.config.Limits, Clock: clock.RealClock{},
 		Jitter: func(d time.Duration) time.Duration { return wait.Jitter(d, 0.05) },
@@ -157,7 +174,9 @@ func (p *operator) addReconcilers(source *prometheus.Client) error {
 		metrics.Registry.Register(autoscalers.Telemetry),
 		autoscalers.SetupWithManager(p.mgr, p.options.maxConcurrent),
 		(&controller.GuardReconciler{Client: p.mgr.GetClient(), Clock: clock.RealClock{}}).SetupWithManager(p.mgr),
-		(&controller.RetentionReconciler{Client: p.mgr.GetClient(), Arbiter: p.arbiter, Clock: clock.RealClock{}}).SetupWithManager(p.mgr),
+		(&controller.RetentionReconciler{
+			Client: p.mgr.GetClient(), Kinds: p.config.Kinds(), Workloads: p.workloads, Arbiter: p.arbiter, Clock: clock.RealClock{},
+		}).SetupWithManager(p.mgr),
 	)
 }
 

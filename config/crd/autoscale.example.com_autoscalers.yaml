@@ -69,11 +69,15 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - jsonPath: .spec.targetRef.kind
+      name: Kind
+      priority: 1
+      type: string
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: AutoScaler scales a Deployment in its namespace based on CPU,
-          memory, other metrics or schedules.
+        description: AutoScaler scales a workload in its namespace based on CPU, memory,
+          other metrics or schedules.
         properties:
           apiVersion:
             description: |-
@@ -317,7 +321,7 @@ spec:
               claimPolicy:
                 description: |-
                   claimPolicy determines what happens if another AutoScaler, an HPA or another replica manager
-                  already scales the Deployment. With Reject, this AutoScaler is rejected. With Wait, it is created
+                  already scales the workload. With Reject, this AutoScaler is rejected. With Wait, it is created
                   and takes over when the other one is deleted. Defaults to the platform's setting, or Reject.
                 enum:
                 - Reject
@@ -326,7 +330,7 @@ spec:
               dryRun:
                 description: |-
                   dryRun makes the AutoScaler compute recommendations without scaling. A dry run can run alongside
-                  another autoscaler. status.shadow shows the replica count that the Deployment would have.
+                  another autoscaler. status.shadow shows the replica count that the workload would have.
                 type: boolean
               fallback:
                 description: |-
@@ -393,6 +397,18 @@ spec:
                     MetricSpec is a metric to scale on. It is either a MetricProfile with a target, or an entry from
                     a HorizontalPodAutoscaler's metrics with a name added.
                   properties:
+                    activationThreshold:
+                      description: |-
+                        activationThreshold is the value above which there is work, for an AutoScaler with minReplicas: 0.
+                        It is a quantity in the unit of the metric, for example 0 or 10. The metric must be measured outside
+                        the pods, like the length of a queue.
+                      maxLength: 21
+                      pattern: ^(0|[1-9][0-9]{0,11})(\.[0-9]{1,6})?([mkMGT]|[KMGT]i)?$
+                      x-kubernetes-int-or-string: true
+                      x-kubernetes-validations:
+                      - message: must be 0 or more and have at most 12 digits; use
+                          a suffix such as T or Ti for more
+                        rule: type(self) != int || self >= 0 && self <= 999999999999
                     behavior:
                       description: behavior replaces all of spec.behavior for this
                         metric.
@@ -1190,11 +1206,12 @@ spec:
               minReplicas:
                 default: 1
                 description: |-
-                  minReplicas is the lower limit for the replica count, at least 1. A Deployment that is scaled to
-                  0 manually stays at 0.
+                  minReplicas is the lower limit for the replica count. With 0, an idle workload is scaled to zero,
+                  which needs a metric with an activationThreshold, or schedules. A workload that is scaled to 0
+                  manually stays at 0.
                 format: int32
                 maximum: 100000
-                minimum: 1
+                minimum: 0
                 type: integer
               pauseReason:
                 description: pauseReason is a note of at most 256 characters that
@@ -1229,6 +1246,32 @@ spec:
                 maximum: 3600
                 minimum: 5
                 type: integer
+              scaleToZero:
+                description: 'scaleToZero has optional settings for an AutoScaler
+                  with minReplicas: 0.'
+                properties:
+                  cooldownSeconds:
+                    description: |-
+                      cooldownSeconds is how long every metric must have been inactive before the workload is scaled to
+                      0, at most 86400. Defaults to the scale-down window.
+                    format: int32
+                    maximum: 86400
+                    minimum: 0
+                    type: integer
+                  minActiveReplicas:
+                    description: |-
+                      minActiveReplicas is the lower limit for the replica count while the workload is not idle.
+                      Defaults to 1.
+                    format: int32
+                    maximum: 100000
+                    minimum: 1
+                    type: integer
+                  startIdle:
+                    description: |-
+                      startIdle treats a workload that has 0 replicas when this AutoScaler takes it over as idle, so that
+                      it is woken when there is work. Otherwise such a workload counts as stopped and is left alone.
+                    type: boolean
+                type: object
               schedules:
                 description: |-
                   schedules change minReplicas and maxReplicas, or freeze the replica count, at set times. At most
@@ -1309,24 +1352,23 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               targetRef:
-                description: targetRef is the apps/v1 Deployment to scale, in the
-                  same namespace.
+                description: targetRef is the workload to scale, in the same namespace.
                 properties:
                   apiVersion:
-                    description: apiVersion is optional, and is accepted so that you
-                      can copy an HPA's scaleTargetRef.
-                    enum:
-                    - apps/v1
+                    description: apiVersion is the API group and version of the workload.
+                      Defaults to apps/v1.
+                    maxLength: 317
+                    pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?v[0-9][a-z0-9]*$
                     type: string
                   kind:
                     description: |-
-                      kind is optional, and is accepted so that you can copy an HPA's scaleTargetRef. Only Deployments
-                      can be scaled.
-                    enum:
-                    - Deployment
+                      kind is the kind of the workload. Defaults to Deployment. The platform must list any other kind in
+                      the operator's targetKinds.
+                    maxLength: 63
+                    pattern: ^[A-Za-z][A-Za-z0-9]*$
                     type: string
                   name:
-                    description: name is the name of the Deployment.
+                    description: name is the name of the workload.
                     maxLength: 253
                     minLength: 1
                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
@@ -1334,6 +1376,11 @@ spec:
                 required:
                 - name
                 type: object
+                x-kubernetes-validations:
+                - fieldPath: .kind
+                  message: is required with an apiVersion other than apps/v1
+                  rule: has(self.kind) || !has(self.apiVersion) || self.apiVersion
+                    == 'apps/v1'
             required:
             - maxReplicas
             - targetRef
@@ -1349,6 +1396,13 @@ spec:
               message: add at least one metric, or a schedule to scale by time alone
               rule: has(self.metrics) && size(self.metrics) > 0 || has(self.schedules)
                 && size(self.schedules) > 0
+            - fieldPath: .scaleToZero
+              message: 'needs minReplicas: 0; set that, or leave this out'
+              rule: '!has(self.scaleToZero) || self.minReplicas == 0'
+            - fieldPath: .scaleToZero.minActiveReplicas
+              message: minActiveReplicas must be at most maxReplicas
+              rule: '!has(self.scaleToZero) || !has(self.scaleToZero.minActiveReplicas)
+                || self.scaleToZero.minActiveReplicas <= self.maxReplicas'
           status:
             default:
               observedGeneration: 0
@@ -1468,7 +1522,7 @@ spec:
               desiredReplicas:
                 description: |-
                   desiredReplicas is the recommendation after bounds and stabilization. The replica count moves
-                  toward it in steps. While the Deployment is missing, it is the count that the Deployment gets
+                  toward it in steps. While the workload is missing, it is the count that the workload gets
                   when it is recreated.
                 format: int32
                 type: integer
@@ -1514,6 +1568,11 @@ spec:
                 - lookaheadSeconds
                 - replicas
                 type: object
+              idle:
+                description: |-
+                  idle means that the workload has no replicas because there is no work, and is woken when there is.
+                  It is not set for a workload that someone stopped by scaling it to 0.
+                type: boolean
               lastDecision:
                 description: |-
                   lastDecision shows the replica count after each stage of the last decision, and the rule that
@@ -1697,7 +1756,8 @@ spec:
                 format: int64
                 type: integer
               readyReplicas:
-                description: readyReplicas is the Deployment's status.readyReplicas.
+                description: readyReplicas is the number of the workload's pods that
+                  are ready.
                 format: int32
                 type: integer
               recommendedReplicas:
@@ -1721,12 +1781,12 @@ spec:
                     format: int32
                     type: integer
                   replicas:
-                    description: replicas is the replica count that the Deployment
-                      would have.
+                    description: replicas is the replica count that the workload would
+                      have.
                     format: int32
                     type: integer
                   targetUID:
-                    description: targetUID is the UID of the Deployment.
+                    description: targetUID is the UID of the workload.
                     type: string
                   time:
                     description: time is when replicas last changed.
@@ -1739,13 +1799,12 @@ spec:
                 - time
                 type: object
               targetReplicas:
-                description: |-
-                  targetReplicas is the Deployment's spec.replicas as of the last evaluation that changed this
-                  status.
+                description: targetReplicas is the workload's replica count as of
+                  the last evaluation that changed this status.
                 format: int32
                 type: integer
               targetUID:
-                description: targetUID is the UID of the Deployment.
+                description: targetUID is the UID of the workload.
                 type: string
             type: object
         required:

@@ -52,12 +52,17 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - jsonPath: .spec.idle
+      name: Idle
+      priority: 1
+      type: boolean
     name: v1alpha1
     schema:
       openAPIV3Schema:
         description: |-
-          ScaleBinding records the owner of a Deployment's replica count. It has the same name as the
-          Deployment, so there can be only one. Only the operator writes it.
+          ScaleBinding records the owner of a workload's replica count. It is named after the workload, so there
+          can be only one: "web" for a Deployment, and for example "web.statefulset.apps" for another kind. Only
+          the operator writes it.
         properties:
           apiVersion:
             description: |-
@@ -105,6 +110,17 @@ spec:
                 - Open
                 - Closed
                 type: string
+              idle:
+                description: |-
+                  idle means that a replica count of 0 was set by an AutoScaler, which may wake the workload again.
+                  It is recorded before the count is set to 0, and survives a change of the owner.
+                type: boolean
+              idledBy:
+                description: |-
+                  idledBy is the field manager that had set the count to 0 before an AutoScaler with startIdle took
+                  over. A 0 that any other client sets through the scale subresource stops the workload.
+                maxLength: 1024
+                type: string
               ownerRef:
                 description: ownerRef is the AutoScaler that owns the replica count.
                 properties:
@@ -142,23 +158,23 @@ spec:
                 - resource
                 type: object
               targetRef:
-                description: targetRef identifies the Deployment.
+                description: targetRef identifies the workload.
                 properties:
                   apiVersion:
-                    description: apiVersion is optional, and is accepted so that you
-                      can copy an HPA's scaleTargetRef.
-                    enum:
-                    - apps/v1
+                    description: apiVersion is the API group and version of the workload.
+                      Defaults to apps/v1.
+                    maxLength: 317
+                    pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?v[0-9][a-z0-9]*$
                     type: string
                   kind:
                     description: |-
-                      kind is optional, and is accepted so that you can copy an HPA's scaleTargetRef. Only Deployments
-                      can be scaled.
-                    enum:
-                    - Deployment
+                      kind is the kind of the workload. Defaults to Deployment. The platform must list any other kind in
+                      the operator's targetKinds.
+                    maxLength: 63
+                    pattern: ^[A-Za-z][A-Za-z0-9]*$
                     type: string
                   name:
-                    description: name is the name of the Deployment.
+                    description: name is the name of the workload.
                     maxLength: 253
                     minLength: 1
                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
@@ -169,9 +185,13 @@ spec:
                 x-kubernetes-validations:
                 - message: targetRef cannot change
                   rule: self == oldSelf
+                - fieldPath: .kind
+                  message: is required with an apiVersion other than apps/v1
+                  rule: has(self.kind) || !has(self.apiVersion) || self.apiVersion
+                    == 'apps/v1'
               targetUID:
-                description: targetUID is the UID of the Deployment for which the
-                  owner was confirmed.
+                description: targetUID is the UID of the workload for which the owner
+                  was confirmed.
                 type: string
             required:
             - epoch
@@ -246,7 +266,7 @@ spec:
         type: object
         x-kubernetes-validations:
         - message: metadata.name must equal spec.targetRef.name
-          rule: self.metadata.name == self.spec.targetRef.name
+          rule: has(self.spec.targetRef.kind) || self.metadata.name == self.spec.targetRef.name
     served: true
     storage: true
     subresources:

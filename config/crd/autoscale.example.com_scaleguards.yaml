@@ -33,7 +33,7 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          ScaleGuard lists the Deployments in a namespace whose replica count only the operator may change.
+          ScaleGuard lists the workloads in a namespace whose replica count only the operator may change.
           The guard's admission policies read it. The operator derives it from the ScaleBindings and
           recreates it if it is deleted.
         properties:
@@ -55,20 +55,20 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec lists the held Deployments.
+            description: spec lists the held workloads.
             properties:
               count:
-                description: count is the number of Deployments in held.
+                description: count is the number of workloads in held.
                 format: int32
                 maximum: 350000
                 minimum: 1
                 type: integer
               held:
                 description: |-
-                  held lists the Deployments and their AutoScalers, for example "/web=/worker=queue/". The
-                  AutoScaler's name is omitted if it matches the Deployment's. Names cannot contain "/" or "=", so
-                  "/web=" matches only that Deployment. The predecessor of a ScaleBinding follows its Deployment,
-                  as in "/web=/web<hpa:frontend/".
+                  held lists the workloads and their AutoScalers, for example "/web=/StatefulSet.apps:db=db/". The
+                  AutoScaler's name is omitted if it matches a Deployment's. Names cannot contain "/" or "=", so
+                  "/web=" matches only that Deployment. A predecessor and the idle state follow their
+                  workload, as in "/web=/web<hpa:frontend/web@idle/".
                 maxLength: 350000
                 minLength: 1
                 type: string

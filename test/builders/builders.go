@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding/workload"
 )
 
 // AutoScaler builds an AutoScaler.
@@ -44,6 +45,12 @@ func (b *AutoScaler) UID(uid string) *AutoScaler { b.obj.UID = types.UID(uid); r
 
 // Target sets the Deployment.
 func (b *AutoScaler) Target(name string) *AutoScaler { b.obj.Spec.TargetRef.Name = name; return b }
+
+// Workload sets a target of any kind.
+func (b *AutoScaler) Workload(kind workload.Kind, name string) *AutoScaler {
+	b.obj.Spec.TargetRef = v1alpha1.TargetReference{APIVersion: kind.APIVersion, Kind: kind.Kind, Name: name}
+	return b
+}
 
 // Bounds sets minReplicas and maxReplicas.
 func (b *AutoScaler) Bounds(low, high int32) *AutoScaler {

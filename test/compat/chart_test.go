@@ -53,11 +53,21 @@ func changedDefaults(path string, old, current document) []string {
 		after, isSection := current[key].(document)
 		if wasSection && isSection {
 			changes = append(changes, changedDefaults(path+"."+key, section, after)...)
+		} else if added, extends := appended(before, current[key]); extends {
+			changes = append(changes, fmt.Sprintf("%s.%s: the default has %d more entries", path, key, added))
 		} else if !reflect.DeepEqual(before, current[key]) {
 			changes = append(changes, fmt.Sprintf("%s.%s: the default was %v and is %v", path, key, before, current[key]))
 		}
 	}
 	return changes
+}
+
+// appended reports whether a list is an older one with more entries at its end.
+func appended(before, after any) (added int, extends bool) {
+	old, _ := before.([]any)
+	current, _ := after.([]any)
+	added = len(current) - len(old)
+	return added, len(old) > 0 && added > 0 && reflect.DeepEqual(old, current[:len(old)])
 }
 
 func valuesSchema(t *testing.T, dir string) *apiextensionsv1.JSONSchemaProps {

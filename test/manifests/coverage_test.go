@@ -101,23 +101,32 @@ var unreachable = map[string]string{
 	"count by (%s) (count by (%s) (%s) unless on (pod) vector(0))":                         "a query for Prometheus",
 	"spec: a number is out of its range":                                                   bySchema,
 	// Unit tests cover these.
-	"spec.dryRun: this AutoScaler stops scaling Deployment %q; if it should go on, remove dryRun from the manifest":        "only for an update",
-	"AutoScaler %q was created earlier and will scale Deployment %q":                                                       transient,
-	"AutoScaler %q is being created for Deployment %q":                                                                     transient,
-	"the replica count of Deployment %q %s; to take it over, %q needs the verb %q on scalebindings.%s %s in namespace %q":  noPermission,
-	"is or was held by AutoScaler %q":                                                                                      noPermission,
-	"is awaited by AutoScaler %q":                                                                                          noPermission,
-	"%s; delete %s first, which created it, or set dryRun to compare both":                                                 "the garbage collector removes an HPA without its owner",
+	"the ScaleBinding of %s would be named %q, like that of %s, which AutoScaler %q scales":                                           needsKind,
+	"spec.targetRef.kind: the cluster does not serve %s of %s yet; the AutoScaler waits for its CRD":                                  needsKind,
+	"spec.targetRef.kind: Deployment %q exists too; before rolling the operator back to a version without kinds, see docs/upgrade.md": needsKind,
+	"spec.targetRef.name: %s has persistentVolumeClaimRetentionPolicy.whenScaled: Delete, so every scale-down deletes volumes":        needsKind,
+	"spec.targetRef.name: %s has no %s; the AutoScaler does nothing until that is set":                                                needsKind,
+	"spec.targetRef.name: Flagger keeps %s at 0 between releases and serves from its copy; scale %q instead":                          hasOwner,
+	"spec.targetRef.name: %s is controlled by %s %q; make sure that this does not set %s":                                             hasOwner,
+	"spec.dryRun: this AutoScaler stops scaling %s; if it should go on, remove dryRun from the manifest":                              "only for an update",
+	"AutoScaler %q was created earlier and will scale %s":                                                                             transient,
+	"AutoScaler %q is being created for %s":                                                                                           transient,
+	"the replica count of %s %s; to take it over, %q needs the verb %q on scalebindings.%s %s in namespace %q":                        noPermission,
+	"is or was held by AutoScaler %q":                                      noPermission,
+	"is awaited by AutoScaler %q":                                          noPermission,
+	"%s; delete %s first, which created it, or set dryRun to compare both": "the garbage collector removes an HPA without its owner",
 	"ScaleBinding %q is invalid: %s; delete it (kubectl -n %s delete scalebinding %s), and the operator creates a new one": "the guard and the schema refuse such a binding",
 	"the owner of the replica count changed after the decision":                                                            logOnly,
-	"reviewing whether %q may take over Deployment %s: %w":                                                                 logOnly,
-	"the Deployment cannot be read for warnings":                                                                           logOnly,
+	"reviewing whether %q may take over ScaleBinding %s: %w":                                                               logOnly,
+	"the workload cannot be read for warnings":                                                                             logOnly,
 }
 
 const (
 	bySchema     = "the schema refuses these first"
 	transient    = "only occurs while several claims are pending"
 	noPermission = "claims.requirePermission is off here"
+	needsKind    = "no other kind is enabled here"
+	hasOwner     = "the garbage collector removes a workload without its owner"
 	logOnly      = "only logged"
 )
 
@@ -130,7 +139,7 @@ func TestEveryMessageOfAdmissionHasAManifest(t *testing.T) {
 		"scaling/spec/autoscaler.go", "scaling/spec/schedule.go", "scaling/spec/parameters.go", "scaling/spec/profile.go", "scaling/spec/sources.go",
 		"scaling/prometheus/template.go", "scaling/prometheus/promql.go",
 		"webhook/autoscaler_spec.go", "webhook/claim.go", "webhook/permission.go", "webhook/warnings.go", "webhook/warnings_spec.go", "webhook/warnings_metrics.go",
-		"binding/errors.go",
+		"webhook/warnings_target.go", "binding/errors.go",
 	} {
 		for _, m := range messagesOf(t, filepath.Join("..", "..", filepath.FromSlash(file))) {
 			if _, ok := unreachable[m]; ok {

@@ -115,7 +115,7 @@ func example(name string) *v1alpha1.AutoScaler {
 			DryRun: true, ClaimPolicy: v1alpha1.ClaimReject,
 			Metrics: []v1alpha1.MetricSpec{{
 				Name: "load", Type: v1alpha1.MetricTypePrometheus, MetricProfileRef: "example",
-				TargetPerReplica: "100", MaxAgeSeconds: 60,
+				TargetPerReplica: "100", ActivationThreshold: "0", MaxAgeSeconds: 60,
 				Parameters: map[string]string{"example": "example"}, Behavior: exampleBehavior(),
 				Resource:          &v1alpha1.ResourceMetricSource{Name: v1alpha1.ResourceCPU, Target: target},
 				ContainerResource: &v1alpha1.ContainerResourceMetricSource{Name: v1alpha1.ResourceCPU, Container: "example", Target: target},
@@ -123,9 +123,10 @@ func example(name string) *v1alpha1.AutoScaler {
 				Object:            &v1alpha1.ObjectMetricSource{DescribedObject: described, Metric: metric, Target: target},
 				External:          &v1alpha1.ExternalMetricSource{Metric: metric, Target: target},
 			}},
-			Behavior: exampleBehavior(),
-			Fallback: &v1alpha1.Fallback{FloorReplicas: 4, AfterSeconds: 300},
-			Forecast: &v1alpha1.Forecast{Mode: v1alpha1.ForecastObserve, TimeZone: "UTC"},
+			Behavior:    exampleBehavior(),
+			Fallback:    &v1alpha1.Fallback{FloorReplicas: 4, AfterSeconds: 300},
+			Forecast:    &v1alpha1.Forecast{Mode: v1alpha1.ForecastObserve, TimeZone: "UTC"},
+			ScaleToZero: &v1alpha1.ScaleToZero{CooldownSeconds: new(int32(300)), MinActiveReplicas: 2, StartIdle: true},
 			Schedules: []v1alpha1.Schedule{{
 				Name: "example", Start: "0 8 * * 1-5", DurationSeconds: 3600, TimeZone: "Europe/Berlin",
 				MinReplicas: new(int32(4)), MaxReplicas: new(int32(20)), Freeze: v1alpha1.FreezeScaleDown,

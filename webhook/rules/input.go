@@ -8,6 +8,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding/workload"
 )
 
 // Variables of a rule.
@@ -73,9 +74,9 @@ func (e *evaluation) onlyStops() bool {
 	return stops && apiequality.Semantic.DeepEqual(&want, e.object)
 }
 
-// hasNewTarget reports whether an update asks for a Deployment that the stored AutoScaler does not.
+// hasNewTarget reports whether an update asks for a workload that the stored AutoScaler does not.
 func (e *evaluation) hasNewTarget() bool {
-	return e.old != nil && !e.object.DryRun && (e.old.DryRun || e.old.TargetRef.Name != e.object.TargetRef.Name)
+	return e.old != nil && !e.object.DryRun && (e.old.DryRun || workload.KeyOf(e.old.TargetRef) != workload.KeyOf(e.object.TargetRef))
 }
 
 func (s *Set) newEvaluation(in *Input) (*evaluation, error) {

@@ -14,6 +14,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/scaling/prometheus"
 	"example.com/platform/autoscale-operator/webhook/rules"
 )
@@ -25,6 +26,8 @@ type Config struct {
 	Endpoints []prometheus.Endpoint `yaml:"endpoints"`
 	// MetricsAPIs are the optional metrics APIs that AutoScalers may read.
 	MetricsAPIs v1alpha1.MetricsAPIs `yaml:"metricsAPIs"`
+	// TargetKinds are the kinds of workloads that AutoScalers may scale, besides Deployments.
+	TargetKinds []workload.Kind `yaml:"targetKinds"`
 	// Managers are the kinds of other replica managers, besides HPAs.
 	Managers []binding.ManagerConfig `yaml:"managers"`
 	Defaults Defaults                `yaml:"defaults"`
@@ -104,7 +107,16 @@ func (c *Config) validate() error {
 			return fmt.Errorf("endpoints[%d].oauth2.token_url: %w", i, err)
 		}
 	}
+	if _, err := workload.NewKinds(c.TargetKinds); err != nil {
+		return err
+	}
 	return c.Defaults.validate()
+}
+
+// Kinds returns the enabled kinds of workloads.
+func (c *Config) Kinds() workload.Kinds {
+	kinds, _ := workload.NewKinds(c.TargetKinds) // Parse has validated them
+	return kinds
 }
 
 // checkTokenURL refuses secrets in the URL, and never repeats it.

@@ -1,4 +1,4 @@
-# Only Deployments can be scaled.
+# A default install scales Deployments only.
 # given: deployment, profile
 # expect: spec.targetRef.kind: Unsupported value: "StatefulSet": supported values: "Deployment"
 apiVersion: autoscale.example.com/v1alpha1

@@ -1,4 +1,3 @@
-# Scaling to zero is not offered.
 # given: deployment, profile
 # expect: spec.minReplicas: Invalid value: 0: spec.minReplicas in body should be greater than or equal to 1
 # expect: spec.maxReplicas: Invalid value: 0: spec.maxReplicas in body should be greater than or equal to 1

@@ -1,4 +1,4 @@
-package main
+package workload_test
 
 import (
 	"runtime"
@@ -11,11 +11,16 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"example.com/platform/autoscale-operator/binding"
-	"example.com/platform/autoscale-operator/controller"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/test/builders"
 )
 
 func fields(json string) *metav1.FieldsV1 { return metav1.NewFieldsV1(json) }
+
+var (
+	reduceDeployment = workload.Deployment.Reduce()
+	onlyReplicas     = fields(`{"f:spec":{"f:replicas":{}}}`)
+)
 
 var quotaExceeded = appsv1.DeploymentCondition{Type: appsv1.DeploymentReplicaFailure, Status: corev1.ConditionTrue, Message: "exceeded quota"}
 
@@ -32,7 +37,7 @@ func storedDeployment(scaled bool) *appsv1.Deployment {
 	if scaled {
 		owned = ""
 		d.ManagedFields = append(d.ManagedFields, metav1.ManagedFieldsEntry{
-			Manager: controller.FieldManager, Operation: "Update", APIVersion: "apps/v1", FieldsType: "FieldsV1", Subresource: "scale",
+			Manager: "autoscale-operator", Operation: "Update", APIVersion: "apps/v1", FieldsType: "FieldsV1", Subresource: "scale",
 			FieldsV1: fields(`{"f:spec":{"f:replicas":{}}}`),
 		})
 	}
@@ -55,7 +60,7 @@ func TestTheCacheKeepsOfADeploymentWhatADecisionNeeds(t *testing.T) {
 		manager metav1.ManagedFieldsEntry
 	}{
 		"applied by a person":    {false, metav1.ManagedFieldsEntry{Manager: "kubectl-client-side-apply", FieldsV1: onlyReplicas}},
-		"scaled by the operator": {true, metav1.ManagedFieldsEntry{Manager: controller.FieldManager, Subresource: "scale", FieldsV1: onlyReplicas}},
+		"scaled by the operator": {true, metav1.ManagedFieldsEntry{Manager: "autoscale-operator", Subresource: "scale", FieldsV1: onlyReplicas}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			full := storedDeployment(tc.scaled)

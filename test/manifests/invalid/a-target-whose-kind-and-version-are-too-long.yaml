@@ -1,0 +1,17 @@
+# given: deployment, profile
+# expect: x: y
+apiVersion: autoscale.example.com/v1alpha1
+kind: AutoScaler
+metadata:
+  name: web
+  namespace: production
+spec:
+  targetRef:
+    apiVersion: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa/v1
+    kind: KKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKKK
+    name: web
+  maxReplicas: 20
+  metrics:
+  - name: load
+    metricProfileRef: web-total-qps
+    targetPerReplica: 100

@@ -1,0 +1,16 @@
+# given: deployment, profile
+# expect: x: y
+apiVersion: autoscale.example.com/v1alpha1
+kind: AutoScaler
+metadata:
+  name: web
+  namespace: production
+spec:
+  targetRef:
+    name: web
+  minReplicas: -1
+  maxReplicas: 20
+  metrics:
+  - name: load
+    metricProfileRef: web-total-qps
+    targetPerReplica: 100

@@ -1,0 +1,20 @@
+# given: deployment, profile
+# expect: x: y
+apiVersion: autoscale.example.com/v1alpha1
+kind: AutoScaler
+metadata:
+  name: web
+  namespace: production
+spec:
+  targetRef:
+    name: web
+  minReplicas: 0
+  maxReplicas: 20
+  scaleToZero:
+    cooldownSeconds: -1
+    minActiveReplicas: 0
+  metrics:
+  - name: load
+    metricProfileRef: web-total-qps
+    targetPerReplica: 100
+    activationThreshold: -1

@@ -1,0 +1,18 @@
+# given: deployment, profile
+# expect: x: y
+apiVersion: autoscale.example.com/v1alpha1
+kind: AutoScaler
+metadata:
+  name: web
+  namespace: production
+spec:
+  targetRef:
+    name: web
+  maxReplicas: 20
+  scaleToZero:
+    startIdle: true
+  metrics:
+  - name: load
+    metricProfileRef: web-total-qps
+    targetPerReplica: 100
+    activationThreshold: 0

@@ -1,0 +1,141 @@
+package webhook
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/log"
+
+	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding/workload"
+	"example.com/platform/autoscale-operator/scaling"
+	"example.com/platform/autoscale-operator/scaling/spec"
+)
+
+// Warnings about the workload that an AutoScaler names.
+const (
+	// Kustomize renames the target only with a nameReference.
+	warnOtherTarget    = "spec.targetRef.name: this AutoScaler scales %s, and %s exists too; if Kustomize renames them, it needs config/kustomize/namereference.yaml"
+	warnTargetMissing  = "spec.targetRef.name: %s does not exist in namespace %q yet; the AutoScaler waits for it"
+	warnKindMissing    = "spec.targetRef.kind: the cluster does not serve %s of %s yet; the AutoScaler waits for its CRD"
+	warnSameName       = "spec.targetRef.kind: Deployment %q exists too; before rolling the operator back to a version without kinds, see docs/upgrade.md"
+	warnFlaggerTarget  = "spec.targetRef.name: Flagger keeps %s at 0 between releases and serves from its copy; scale %q instead"
+	warnControlled     = "spec.targetRef.name: %s is controlled by %s %q; make sure that this does not set %s"
+	warnDeletesVolumes = "spec.targetRef.name: %s has persistentVolumeClaimRetentionPolicy.whenScaled: Delete, so every scale-down deletes volumes"
+	warnReplicasUnset  = "spec.targetRef.name: %s has no %s; the AutoScaler does nothing until that is set"
+	warnTargetAtZero   = "spec.targetRef.name: %s is scaled to 0; the AutoScaler does nothing until it has a replica"
+	warnNotStartIdle   = "spec.targetRef.name: %s is scaled to 0 and counts as stopped; set scaleToZero.startIdle to wake it when there is work"
+	warnReplicasSet    = "spec.targetRef.name: %s of %s was last set by %s; if a manifest sets it, remove it there"
+	warnAboveMax       = "spec.maxReplicas: %s has %d replicas and will be scaled down to %d"
+)
+
+// flaggerSuffix ends the name of the copy from which Flagger serves.
+const flaggerSuffix = "-primary"
+
+func (v *AutoScalerValidator) targetWarnings(ctx context.Context, a *v1alpha1.AutoScaler) []string {
+	kind, err := v.Kinds.Of(a.Spec.TargetRef)
+	if err != nil {
+		return nil // an update may keep a kind that is no longer enabled
+	}
+	target := targetOf(a)
+	warnings := v.neighborWarnings(ctx, a, kind)
+	switch w, err := v.getWorkload(ctx, kind, workloadOf(a)); {
+	case meta.IsNoMatchError(err):
+		return append(warnings, fmt.Sprintf(warnKindMissing, kind.Kind, kind.APIVersion))
+	case apierrors.IsNotFound(err):
+		return append(warnings, fmt.Sprintf(warnTargetMissing, target.Describe(), a.Namespace))
+	case err != nil:
+		log.FromContext(ctx).Error(err, "the workload cannot be read for warnings")
+		return warnings
+	default:
+		return slices.Concat(warnings, sideEffectWarnings(a, w), v.countWarnings(ctx, a, w))
+	}
+}
+
+func workloadOf(a *v1alpha1.AutoScaler) types.NamespacedName {
+	return types.NamespacedName{Namespace: a.Namespace, Name: targetOf(a).Name()}
+}
+
+func (v *AutoScalerValidator) getWorkload(ctx context.Context, kind workload.Kind, name types.NamespacedName) (*workload.Workload, error) {
+	obj := kind.NewObject()
+	if err := v.get(ctx, name, obj); err != nil {
+		return nil, err
+	}
+	return kind.View(obj)
+}
+
+// neighborWarnings are about other workloads that can be mistaken for the target.
+func (v *AutoScalerValidator) neighborWarnings(ctx context.Context, a *v1alpha1.AutoScaler, kind workload.Kind) []string {
+	find := func(kind workload.Kind, name string) *workload.Workload {
+		w, _ := workload.Get(ctx, v.Cached, kind, types.NamespacedName{Namespace: a.Namespace, Name: name})
+		return w
+	}
+	var warnings warningList
+	target := targetOf(a)
+	if a.Name != target.Name() && find(kind, a.Name) != nil {
+		warnings = append(warnings, fmt.Sprintf(warnOtherTarget, target.Describe(), kind.Key(a.Name).Describe()))
+	}
+	warnings.addIf(!target.IsDeployment() && find(workload.Deployment, target.Name()) != nil, warnSameName, target.Name())
+	if primary := find(kind, target.Name()+flaggerSuffix); primary != nil {
+		owner := primary.Controller()
+		warnings.addIf(owner != nil && strings.HasPrefix(owner.APIVersion, "flagger.app/"), warnFlaggerTarget, target.Describe(), primary.GetName())
+	}
+	return warnings
+}
+
+// sideEffectWarnings are about what else may happen when the workload is scaled.
+func sideEffectWarnings(a *v1alpha1.AutoScaler, w *workload.Workload) []string {
+	if a.Spec.DryRun {
+		return nil
+	}
+	var warnings []string
+	if owner := w.Controller(); owner != nil {
+		warnings = append(warnings, fmt.Sprintf(warnControlled, w.Key().Describe(), owner.Kind, owner.Name, w.Kind.ReplicasField()))
+	}
+	if w.DeletesVolumes() {
+		warnings = append(warnings, fmt.Sprintf(warnDeletesVolumes, w.Key().Describe()))
+	}
+	return warnings
+}
+
+// countWarnings are about the workload's present replica count.
+func (v *AutoScalerValidator) countWarnings(ctx context.Context, a *v1alpha1.AutoScaler, w *workload.Workload) []string {
+	switch {
+	case !w.HasReplicas:
+		return []string{fmt.Sprintf(warnReplicasUnset, w.Key().Describe(), w.Kind.ReplicasField())}
+	case w.Replicas == 0:
+		return v.zeroWarnings(ctx, a, w)
+	case a.Spec.DryRun:
+		return nil
+	}
+	var warnings []string
+	others := slices.DeleteFunc(w.FieldManagers(), func(name string) bool { return name == v.FieldManager })
+	if len(others) > 0 && w.Replicas > 1 { // 1 is also the default of the API server
+		warnings = append(warnings, fmt.Sprintf(warnReplicasSet, w.Kind.ReplicasField(), w.Key().Describe(), strings.Join(others, ", ")))
+	}
+	now := v.Arbiter.Clock.Now()
+	bounds, err := spec.ScheduleAt(a, now)
+	scalesDown := err == nil && bounds.Freeze == scaling.FreezeNone && !a.PausedAt(now)
+	if scalesDown && w.Replicas > bounds.MaxReplicas {
+		warnings = append(warnings, fmt.Sprintf(warnAboveMax, w.Key().Describe(), w.Replicas, bounds.MaxReplicas))
+	}
+	return warnings
+}
+
+// zeroWarnings warns about a workload at 0 unless that is idle, or will be.
+func (v *AutoScalerValidator) zeroWarnings(ctx context.Context, a *v1alpha1.AutoScaler, w *workload.Workload) []string {
+	var b v1alpha1.ScaleBinding
+	isIdle := v.Cached.Get(ctx, bindingKey(a), &b) == nil && b.Spec.Idle
+	switch held := v.holds(ctx, a) && b.Confirmed(w.GetUID()); {
+	case isIdle, a.Spec.MinReplicas == 0 && a.Spec.DryRun, a.StartsIdle() && !held:
+		return nil
+	case a.Spec.MinReplicas == 0 && !held:
+		return []string{fmt.Sprintf(warnNotStartIdle, w.Key().Describe())}
+	}
+	return []string{fmt.Sprintf(warnTargetAtZero, w.Key().Describe())}
+}

@@ -1,0 +1,86 @@
+package webhook
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	clocktesting "k8s.io/utils/clock/testing"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/yaml"
+
+	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
+	"example.com/platform/autoscale-operator/test/builders"
+)
+
+func TestTargetWarnings(t *testing.T) {
+	statefulSet := workload.Kind{APIVersion: "apps/v1", Kind: "StatefulSet"}
+	cache := workload.Kind{APIVersion: "example.com/v1", Kind: "Cache", ReplicasPath: ".spec.size"}
+	object := func(kind workload.Kind, spec string) client.Object {
+		obj := &unstructured.Unstructured{}
+		require.NoError(t, yaml.Unmarshal([]byte(`{metadata: {namespace: shop, name: web}, spec: `+spec+`}`), &obj.Object))
+		obj.SetGroupVersionKind(kind.GroupVersionKind())
+		return obj
+	}
+	primary := builders.Deployment("shop", "web-primary", 2)
+	primary.OwnerReferences = []metav1.OwnerReference{{APIVersion: "flagger.app/v1beta1", Kind: "Canary", Name: "web", Controller: new(true)}}
+	stopped := builders.Deployment("shop", "web", 0)
+	idle := &v1alpha1.ScaleBinding{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "web"}, Spec: v1alpha1.ScaleBindingSpec{Idle: true}}
+	web := func() *builders.AutoScaler { return builders.MakeAutoScaler("shop", "web") }
+	startIdle := web().Bounds(0, 5).Obj()
+	startIdle.Spec.ScaleToZero = &v1alpha1.ScaleToZero{StartIdle: true}
+
+	for name, tc := range map[string]struct {
+		autoScaler *v1alpha1.AutoScaler
+		objects    []client.Object
+		want       []string
+	}{
+		"has none for a plain StatefulSet": {web().Workload(statefulSet, "web").Obj(), []client.Object{object(statefulSet, `{replicas: 2}`)}, nil},
+		"warns of deleted volumes": {
+			web().Workload(statefulSet, "web").Obj(), []client.Object{object(statefulSet, `{persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}}`)},
+			[]string{fmt.Sprintf(warnDeletesVolumes, `StatefulSet "web"`)},
+		},
+		"warns of a Deployment that an older operator would scale": {
+			web().Workload(statefulSet, "web").Obj(), []client.Object{object(statefulSet, `{}`), stopped},
+			[]string{fmt.Sprintf(warnSameName, "web")},
+		},
+		"warns of an unset count": {
+			web().Workload(cache, "web").Obj(), []client.Object{object(cache, `{}`)},
+			[]string{fmt.Sprintf(warnReplicasUnset, `Cache "web"`, "spec.size")},
+		},
+		"names Flagger's primary": {
+			web().Obj(), []client.Object{stopped, primary},
+			[]string{fmt.Sprintf(warnFlaggerTarget, `Deployment "web"`, "web-primary"), fmt.Sprintf(warnTargetAtZero, `Deployment "web"`)},
+		},
+		"warns of a controller": {
+			web().Target("web-primary").Obj(), []client.Object{primary},
+			[]string{fmt.Sprintf(warnControlled, `Deployment "web-primary"`, "Canary", "web", "spec.replicas")},
+		},
+		"suggests startIdle for a workload at 0": {
+			web().Bounds(0, 5).Obj(), []client.Object{stopped},
+			[]string{fmt.Sprintf(warnNotStartIdle, `Deployment "web"`)},
+		},
+		"has none with startIdle":       {startIdle, []client.Object{stopped}, nil},
+		"has none for an idle workload": {web().Obj(), []client.Object{stopped, idle}, nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			scheme := runtime.NewScheme()
+			require.NoError(t, v1alpha1.AddToScheme(scheme))
+			require.NoError(t, workload.AddToScheme(scheme))
+			kinds, err := workload.NewKinds([]workload.Kind{statefulSet, cache})
+			require.NoError(t, err)
+			c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(tc.objects...).Build()
+			arbiter := binding.NewArbiter(binding.ArbiterOptions{Clock: clocktesting.NewFakePassiveClock(time.Time{})})
+			v := &AutoScalerValidator{Cached: c, Live: c, Kinds: kinds, Arbiter: arbiter}
+			assert.ElementsMatch(t, tc.want, v.targetWarnings(t.Context(), tc.autoScaler))
+		})
+	}
+}
