@@ -10,7 +10,7 @@ import (
 func TestTheDefaultManagersCompile(t *testing.T) {
 	programs, err := compileManagers(DefaultManagers())
 	require.NoError(t, err)
-	assert.Len(t, programs, 2)
+	assert.Len(t, programs, 4)
 }
 
 func TestABadManagerStopsTheStartAndSaysWhere(t *testing.T) {

@@ -50,15 +50,19 @@ func TestTheDeploymentsThatAManagerScales(t *testing.T) {
 		"the version does not matter":                                 {scaledObject, "{scaleTargetRef: {name: web, kind: Deployment, apiVersion: apps/v1beta2}}", web},
 		"extensions is an old group of Deployments":                   {scaledObject, "{scaleTargetRef: {name: web, kind: Deployment, apiVersion: extensions/v1beta1}}", web},
 		"an empty group is an old group of Deployments":               {scaledObject, "{scaleTargetRef: {name: web, kind: Deployment, apiVersion: v1}}", web},
-		"a Deployment of another group is another kind":               {scaledObject, "{scaleTargetRef: {name: web, kind: Deployment, apiVersion: example.com/v1}}", nil},
-		"a group is compared as a whole":                              {scaledObject, "{scaleTargetRef: {name: web, kind: Deployment, apiVersion: my.apps/v1}}", nil},
-		"a StatefulSet is no Deployment":                              {scaledObject, "{scaleTargetRef: {name: web, kind: StatefulSet}}", nil},
-		"a kind is compared with its case":                            {scaledObject, "{scaleTargetRef: {name: web, kind: deployment}}", nil},
+		"a Deployment of another group is another kind":               {scaledObject, "{scaleTargetRef: {name: web, kind: Deployment, apiVersion: example.com/v1}}", []string{"Deployment.example.com:web"}},
+		"a group is compared as a whole":                              {scaledObject, "{scaleTargetRef: {name: web, kind: Deployment, apiVersion: my.apps/v1}}", []string{"Deployment.my.apps:web"}},
+		"a StatefulSet is no Deployment":                              {scaledObject, "{scaleTargetRef: {name: web, kind: StatefulSet}}", []string{"StatefulSet.apps:web"}},
+		"a kind is compared with its case":                            {scaledObject, "{scaleTargetRef: {name: web, kind: deployment}}", []string{"deployment:web"}},
 		"a WatermarkPodAutoscaler of a Deployment":                    {wpa, "{scaleTargetRef: {name: web, kind: Deployment, apiVersion: apps/v1}}", web},
 		"a WatermarkPodAutoscaler without an apiVersion":              {wpa, "{scaleTargetRef: {name: web, kind: Deployment}}", web},
 		"a WatermarkPodAutoscaler that says it is no dry run":         {wpa, "{scaleTargetRef: {name: web, kind: Deployment}, dryRun: false}", web},
 		"a WatermarkPodAutoscaler with dryRun writes nothing":         {wpa, "{scaleTargetRef: {name: web, kind: Deployment}, dryRun: true}", nil},
-		"a WatermarkPodAutoscaler of a Rollout":                       {wpa, "{scaleTargetRef: {name: web, kind: Rollout, apiVersion: argoproj.io/v1alpha1}}", nil},
+		"a DatadogPodAutoscaler":                                      {"DatadogPodAutoscaler", "{targetRef: {name: web, kind: Deployment, apiVersion: apps/v1}}", web},
+		"a DatadogPodAutoscaler that previews":                        {"DatadogPodAutoscaler", "{targetRef: {name: web, kind: Deployment}, applyPolicy: {mode: Preview}}", nil},
+		"a Rollout that scales its Deployment down":                   {"Rollout", "{workloadRef: {name: web, kind: Deployment, scaleDown: onsuccess}}", web},
+		"a Rollout that leaves its Deployment alone":                  {"Rollout", "{workloadRef: {name: web, kind: Deployment}}", nil},
+		"a WatermarkPodAutoscaler of a Rollout":                       {wpa, "{scaleTargetRef: {name: web, kind: Rollout, apiVersion: argoproj.io/v1alpha1}}", []string{"Rollout.argoproj.io:web"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got, err := workloadsOf(t.Context(), program(t, tc.kind), object(t, "spec: "+tc.spec))
@@ -90,7 +94,7 @@ func TestAManagerOfSeveralDeployments(t *testing.T) {
 		{group: apps, kind: Deployment, name: worker}, {kind: Deployment, name: web}, {group: apps, kind: StatefulSet, name: db},
 		{apiVersion: apps/v1, kind: Deployment, name: web}, {group: example.com, apiVersion: apps/v1, kind: Deployment, name: other}]}}`))
 	require.NoError(t, err)
-	assert.Equal(t, []string{"web", "worker"}, got, "sorted, each once; a group counts before an apiVersion")
+	assert.Equal(t, []string{"Deployment.example.com:other", "StatefulSet.apps:db", "web", "worker"}, got, "sorted, each once; a group counts before an apiVersion")
 }
 
 func TestWhatAHostileObjectSaysIsLeftOut(t *testing.T) {
@@ -180,8 +184,12 @@ func TestTargetsAreReadOneByOne(t *testing.T) {
 			}
 			valid = valid && kind != "" && name != ""
 			bad = bad || !valid
-			if valid && kind == "Deployment" && slices.Contains([]string{"", "apps", "extensions"}, group) {
+			switch {
+			case !valid:
+			case kind == "Deployment" && slices.Contains([]string{"", "apps", "extensions"}, group):
 				want = append(want, name)
+			default:
+				want = append(want, strings.TrimSuffix(kind+"."+group, ".")+":"+name)
 			}
 		}
 		slices.Sort(want)
@@ -224,9 +232,9 @@ func TestTheDeploymentThatAnHPAScales(t *testing.T) {
 		"extensions":           {autoscalingv2.CrossVersionObjectReference{APIVersion: "extensions/v1beta1", Kind: "Deployment", Name: "web"}, nil, []string{"web"}},
 		"no group":             {autoscalingv2.CrossVersionObjectReference{APIVersion: "v1", Kind: "Deployment", Name: "web"}, nil, []string{"web"}},
 		"no apiVersion":        {autoscalingv2.CrossVersionObjectReference{Kind: "Deployment", Name: "web"}, nil, []string{"web"}},
-		"another group":        {autoscalingv2.CrossVersionObjectReference{APIVersion: "example.com/v1", Kind: "Deployment", Name: "web"}, nil, nil},
+		"another group":        {autoscalingv2.CrossVersionObjectReference{APIVersion: "example.com/v1", Kind: "Deployment", Name: "web"}, nil, []string{"Deployment.example.com:web"}},
 		"a broken apiVersion":  {autoscalingv2.CrossVersionObjectReference{APIVersion: "apps/v1/x", Kind: "Deployment", Name: "web"}, nil, nil},
-		"a StatefulSet":        {autoscalingv2.CrossVersionObjectReference{APIVersion: "apps/v1", Kind: "StatefulSet", Name: "web"}, nil, nil},
+		"a StatefulSet":        {autoscalingv2.CrossVersionObjectReference{APIVersion: "apps/v1", Kind: "StatefulSet", Name: "web"}, nil, []string{"StatefulSet.apps:web"}},
 		"one that is deleted":  {autoscalingv2.CrossVersionObjectReference{APIVersion: "apps/v1", Kind: "Deployment", Name: "web"}, &now, nil},
 		"a name with a prefix": {autoscalingv2.CrossVersionObjectReference{APIVersion: "apps/v1", Kind: "Deployment", Name: "my-web"}, nil, []string{"my-web"}},
 	} {

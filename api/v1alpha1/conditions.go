@@ -86,7 +86,7 @@ const (
 	// ReasonProfileInvalid: a MetricProfile cannot be used.
 	ReasonProfileInvalid = "ProfileInvalid"
 	// ReasonParametersInvalid: the parameters of a metric are not what its MetricProfile
-	// declares.
+	// declares, or the profile is not for this kind of workload.
 	ReasonParametersInvalid = "ParametersInvalid"
 	// ReasonMetricsAPIDisabled: the platform has not enabled the metrics API that a metric needs.
 	ReasonMetricsAPIDisabled = "MetricsAPIDisabled"

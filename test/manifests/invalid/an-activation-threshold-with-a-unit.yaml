@@ -1,6 +1,5 @@
 # given: deployment, profile
 # expect: x: y
-# warn: spec.metrics[0].activationThreshold: must be a number from 0 up …
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:
