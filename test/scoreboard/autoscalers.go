@@ -1,7 +1,6 @@
 package main
 
 import (
-	"fmt"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -11,18 +10,16 @@ import (
 	"example.com/platform/autoscale-operator/scaling/simulate/hpa"
 )
 
-// autoscaler is a column of the scoreboard.
+// autoscaler has default settings and a target of 1.
 type autoscaler struct {
 	name string
 	new  func(readyAfter time.Duration) (simulate.Autoscaler, error)
 }
 
-const withForecast = "AutoScaler with forecast"
-
 var autoscalers = []autoscaler{
-	{"HPA", func(time.Duration) (simulate.Autoscaler, error) { return kubernetes(1) }},
+	{"HPA", func(time.Duration) (simulate.Autoscaler, error) { return kubernetes() }},
 	{"AutoScaler", func(time.Duration) (simulate.Autoscaler, error) { return policy(), nil }},
-	{withForecast, func(readyAfter time.Duration) (simulate.Autoscaler, error) { return policy().Forecast(readyAfter), nil }},
+	{"AutoScaler with forecast", func(readyAfter time.Duration) (simulate.Autoscaler, error) { return policy().Forecast(readyAfter), nil }},
 }
 
 const (
@@ -40,9 +37,8 @@ func policy() *simulate.Policy {
 }
 
 // kubernetes is an HPA without a behavior, as its controller runs it.
-func kubernetes(target float64) (simulate.Autoscaler, error) {
-	quantity := resource.MustParse(fmt.Sprintf("%.3f", target))
-	algorithm, err := hpa.New(hpa.Spec(minReplicas, maxReplicas, []hpa.Metric{{Name: metric, Target: quantity}}))
+func kubernetes() (simulate.Autoscaler, error) {
+	algorithm, err := hpa.New(hpa.Spec(minReplicas, maxReplicas, []hpa.Metric{{Name: metric, Target: resource.MustParse("1")}}))
 	if err != nil {
 		return nil, err
 	}

@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
@@ -17,10 +16,9 @@ type picture struct{ strings.Builder }
 const (
 	width  = 760
 	height = 200
-	left   = 170
 )
 
-var colors = []string{"#8c959f", "#0969da", "#1a7f37", "#bf8700"}
+var colors = []string{"#8c959f", "#0969da", "#1a7f37"}
 
 func (p *picture) text(x, y float64, anchor, text string) {
 	fmt.Fprintf(p, `<text x="%.0f" y="%.0f" text-anchor="%s">%s</text>`+"\n", x, y, anchor, text)
@@ -29,35 +27,6 @@ func (p *picture) text(x, y float64, anchor, text string) {
 func (p *picture) svg() string {
 	return fmt.Sprintf(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %d %d" font-family="sans-serif" font-size="12">`+
 		"\n"+`<rect width="100%%" height="100%%" fill="#fff"/>`+"\n%s</svg>\n", width, height, p.String())
-}
-
-// bars compares the autoscalers on the loads with a daily pattern.
-func (b *board) bars() string {
-	var p picture
-	names := slices.Concat(b.names, []string{asGoodHPA})
-	const bar, panel, room = 32, 290, 190
-	for n, measure := range []struct {
-		title, format string
-		of            func(*score) float64
-	}{
-		{"minutes short of capacity a day", "%.1f", func(s *score) float64 { return s.perDay(s.short.Minutes()) }},
-		{"replica-hours a day", "%.0f", func(s *score) float64 { return s.perDay(s.hours) }},
-	} {
-		x, most := float64(left+n*panel), 1.0
-		for _, name := range names {
-			most = max(most, measure.of(b.of(daily, compared, name)))
-		}
-		p.text(x, 20, "start", measure.title)
-		for i, name := range names {
-			value, y := measure.of(b.of(daily, compared, name)), float64(36+i*bar)
-			if n == 0 {
-				p.text(left-8, y+15, "end", name)
-			}
-			fmt.Fprintf(&p, `<rect x="%.0f" y="%.0f" width="%.1f" height="22" fill="%s"/>`+"\n", x, y, value/most*room, colors[i])
-			p.text(x+value/most*room+6, y+15, "start", fmt.Sprintf(measure.format, value))
-		}
-	}
-	return p.svg()
 }
 
 // morning records the moments between from and to.

@@ -1,11 +1,11 @@
-// The scoreboard plays loads to this project's policy, with and without a forecast, and to
-// Kubernetes' own HPA, and compares what they cost with what was missing. It writes the tables and
-// charts of docs/scoreboard.md.
+// The scoreboard measures what recommended settings save and what a forecast adds, each against a tuned HPA.
+// It writes the tables and the chart of docs/scoreboard.md.
 package main
 
 import (
 	"cmp"
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -23,48 +23,67 @@ import (
 const (
 	seed = 2026
 	days = 14
+	day  = 24 * time.Hour
 )
 
 func main() {
-	folder := flag.String("traces", "", "Play the CSV files of this folder, and not the generated loads.")
-	page := flag.String("page", "docs/scoreboard.md", "The page whose tables and charts are written.")
+	folder := flag.String("traces", "", "Replay the CSV files of this folder instead of the generated loads.")
+	page := flag.String("page", "docs/scoreboard.md", "The page whose tables and chart are written.")
+	onlyCheck := flag.Bool("check", false, "Write nothing, and fail unless the recommended settings reach their goal on --traces.")
 	format := loadfile.Options{Warn: func(text string) { fmt.Fprintln(os.Stderr, "warning:", text) }}
 	format.Flags().VisitAll(func(f *pflag.Flag) { flag.Var(f.Value, f.Name, f.Usage) })
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()
-	if err := scoreboard(ctx, *folder, *page, format); err != nil {
+	if err := scoreboard(ctx, *folder, *page, *onlyCheck, format); err != nil {
 		fmt.Fprintln(os.Stderr, "scoreboard:", err)
 		os.Exit(1) //nolint:gocritic // stop has nothing left to do
 	}
 }
 
-func scoreboard(ctx context.Context, folder, page string, format loadfile.Options) error {
-	place, played := "generated", loads.Synthetic(seed, days)
-	if folder != "" {
-		var err error
-		if played, err = loads.Read(ctx, folder, format); err != nil {
-			return err
-		}
-		place = "recorded"
+func scoreboard(ctx context.Context, folder, page string, onlyCheck bool, format loadfile.Options) error {
+	switch {
+	case folder == "" && onlyCheck:
+		return errors.New("the check needs recorded loads; set TRACES=folder, as docs/scoreboard.md describes")
+	case folder == "":
+		return writeGenerated(ctx, page)
 	}
-	b, err := play(ctx, played, autoscalers)
+	recorded, err := loads.Read(ctx, folder, format)
 	if err != nil {
 		return err
 	}
-	fmt.Print(b.table())
-	if err := cmp.Or(write(page, place, b.table()), write(page, place+" summary", b.summary())); err != nil {
-		return err
+	if onlyCheck {
+		return check(ctx, os.Stdout, recorded)
 	}
-	images := filepath.Join(filepath.Dir(page), "images")
-	if err := os.WriteFile(filepath.Join(images, "scoreboard-"+place+".svg"), []byte(b.bars()), 0o644); err != nil || folder != "" {
-		return err
-	}
-	jobs := slices.IndexFunc(played, func(l loads.Load) bool { return l.Name == "daily jobs" })
-	const day = 24 * time.Hour
-	chart, err := compared.hours(ctx, &played[jobs], (days-1)*day+6*time.Hour, (days-1)*day+12*time.Hour, autoscalers[1:])
+	settings, forecast, err := printTables(ctx, byOrigin(recorded))
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(filepath.Join(images, "scoreboard-morning.svg"), []byte(chart), 0o644)
+	return cmp.Or(write(page, "settings", settings), write(page, "forecast", forecast))
+}
+
+// writeGenerated prints the tables for the generated loads, and draws the page's chart from one of them.
+func writeGenerated(ctx context.Context, page string) error {
+	generated := loads.Synthetic(seed, days)
+	if _, _, err := printTables(ctx, []group{{"generated loads", generated}}); err != nil {
+		return err
+	}
+	jobs := slices.IndexFunc(generated, func(l loads.Load) bool { return l.Name == "daily jobs" })
+	const lastDay = (days - 1) * day
+	chart, err := run{readyAfter: readyAfter}.hours(ctx, &generated[jobs], lastDay+6*time.Hour, lastDay+12*time.Hour, autoscalers[1:])
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(filepath.Join(filepath.Dir(page), "images", "scoreboard-morning.svg"), []byte(chart), 0o644)
+}
+
+func printTables(ctx context.Context, groups []group) (settings, forecast string, err error) {
+	if settings, err = settingsTable.render(ctx, groups); err != nil {
+		return "", "", err
+	}
+	if forecast, err = forecastTable.render(ctx, withDailyPattern(groups)); err != nil {
+		return "", "", err
+	}
+	fmt.Printf("%s\n%s", settings, forecast)
+	return settings, forecast, nil
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"fmt"
 	"math"
 	"math/rand/v2"
@@ -17,19 +18,62 @@ import (
 	"example.com/platform/autoscale-operator/test/scoreboard/loads"
 )
 
+// recorder sums up what happens from a time on.
+type recorder struct {
+	from      time.Time
+	summaries []simulate.Summary
+}
+
+func (*recorder) Moment(*simulate.Moment) {}
+
+func (r *recorder) Step(step *simulate.Step) error {
+	if !step.At.Before(r.from) {
+		r.summaries[step.Of].Add(step)
+	}
+	return nil
+}
+
+// play replays a load with all autoscalers. Only its second half counts, because a forecast needs the days before.
+func (r run) play(ctx context.Context, load *loads.Load, all []autoscaler) ([]simulate.Summary, error) {
+	to := &recorder{from: load.Start.Add(load.Length() / 2), summaries: make([]simulate.Summary, len(all))}
+	return to.summaries, r.simulate(ctx, load, all, to)
+}
+
+// total is an autoscaler's result on several loads.
+type total struct {
+	// hours are replica-hours; the others are replica-seconds.
+	hours, excess, missing float64
+	short                  time.Duration
+}
+
+func (s *total) add(from *simulate.Summary) {
+	s.hours += from.ReplicaHours()
+	s.excess += from.ExcessSeconds
+	s.missing += from.MissingSeconds
+	s.short += from.Under
+}
+
 // Both decide alike on good data. When a query fails, an HPA holds its count, and the AutoScaler
 // goes on with the last answer.
 func TestTheDefaultPolicyIsNoWorseThanADefaultHPAAndAheadWhenQueriesFail(t *testing.T) {
 	const days = 7
-	b, err := play(t.Context(), loads.Synthetic(seed, days), autoscalers[:2])
-	require.NoError(t, err)
-	for _, after := range readyAfter {
+	week := loads.Synthetic(seed, days)
+	totals := func(r run) (ours, hpa total) {
+		for i := range week {
+			results, err := r.play(t.Context(), &week[i], autoscalers[:2])
+			require.NoError(t, err)
+			hpa.add(&results[0])
+			ours.add(&results[1])
+		}
+		return ours, hpa
+	}
+	for _, after := range []time.Duration{30 * time.Second, time.Minute, 2 * time.Minute} {
 		good, bad := run{readyAfter: after}, run{after, 0.05}
-		ours, hpa := b.of(allLoads, good, "AutoScaler"), b.of(allLoads, good, "HPA")
+		ours, hpa := totals(good)
 		assert.LessOrEqual(t, ours.excess, hpa.excess, "replica-seconds over the need, %+v", good)
 		assert.LessOrEqual(t, ours.missing, hpa.missing, "replica-seconds missing, %+v", good)
 		assert.LessOrEqual(t, ours.short, hpa.short, "time short of capacity, %+v", good)
-		ours, hpa = b.of(allLoads, bad, "AutoScaler"), b.of(allLoads, bad, "HPA")
+		ours, hpa = totals(bad)
 		assert.Less(t, ours.missing, hpa.missing, "replica-seconds missing, %+v", bad)
 		assert.Less(t, ours.short, hpa.short, "time short of capacity, %+v", bad)
 		assert.InEpsilon(t, hpa.excess, ours.excess, 0.001, "replica-seconds over the need, %+v", bad)
@@ -37,12 +81,12 @@ func TestTheDefaultPolicyIsNoWorseThanADefaultHPAAndAheadWhenQueriesFail(t *test
 }
 
 func TestAForecastIsAheadOfDailyPeaksAndOffWithoutADailyPattern(t *testing.T) {
-	var sums [2]map[bool]*score // without and with a forecast, by whether there is a daily pattern
+	var sums [2]map[bool]*total // without and with a forecast, by whether there is a daily pattern
 	for i := range sums {
-		sums[i] = map[bool]*score{true: {}, false: {}}
+		sums[i] = map[bool]*total{true: {}, false: {}}
 	}
 	for _, load := range loads.Synthetic(seed, days) {
-		results, err := compared.play(t.Context(), &load, autoscalers[1:])
+		results, err := run{readyAfter: readyAfter}.play(t.Context(), &load, autoscalers[1:])
 		require.NoError(t, err)
 		for i := range sums {
 			sums[i][load.Daily()].add(&results[i])
@@ -120,12 +164,6 @@ func TestABadRecordingIsRefusedWithItsLine(t *testing.T) {
 		_, err := loads.Read(t.Context(), folder, loadfile.Options{})
 		assert.ErrorContains(t, err, "shop.csv"+want)
 	}
-}
-
-func TestLoadsWithoutADailyPatternHaveASummaryAndAChart(t *testing.T) {
-	b, err := play(t.Context(), []loads.Load{{Name: "flat", Start: time.Unix(0, 0), Step: time.Minute, Values: []float64{5, 5, 5, 5}}}, autoscalers)
-	require.NoError(t, err)
-	assert.NotContains(t, b.table()+b.summary()+b.bars(), "NaN")
 }
 
 func TestOnlyTheTableOfThePageIsWritten(t *testing.T) {

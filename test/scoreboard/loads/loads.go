@@ -15,8 +15,7 @@ import (
 	"example.com/platform/autoscale-operator/scaling"
 )
 
-// Load is the load of a service over time. It is in replicas at their target: a load of 10
-// needs 10 replicas.
+// Load is the load of a service over time. It is in replicas: a load of 10 needs 10 replicas.
 type Load struct {
 	Name  string
 	Start time.Time
@@ -24,6 +23,9 @@ type Load struct {
 	Step   time.Duration
 	Values []float64
 }
+
+// Length is the time that the load covers.
+func (l *Load) Length() time.Duration { return time.Duration(len(l.Values)) * l.Step }
 
 // Daily reports whether the load repeats itself each day.
 func (l *Load) Daily() bool {
