@@ -9,6 +9,7 @@ import (
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/handover"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/kube"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/pause"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/recommend"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/replay"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/validate"
 )
@@ -21,7 +22,7 @@ count), 2 if the command failed (a wrong flag, an unreadable file, an unreachabl
 func root(streams cli.Streams) *cobra.Command {
 	c := &cobra.Command{
 		Use:           "kubectl-autoscaler",
-		Short:         "Validate, replay, explain and audit autoscaling",
+		Short:         "Recommend, validate, replay, explain and audit autoscaling",
 		Long:          long,
 		Version:       pluginVersion(),
 		SilenceUsage:  true,
@@ -44,6 +45,7 @@ func commands(streams cli.Streams) []*cobra.Command {
 		handover.Command(streams),
 		pause.Command(streams),
 		pause.ResumeCommand(streams),
+		recommend.Command(streams),
 		versionCommand(streams),
 		replay.Command(streams, &replay.Platform{Defaults: validate.Defaults, Validate: validate.Schema}),
 		validate.Command(streams),
