@@ -11,7 +11,8 @@ import (
 )
 
 // ValidateAutoScaler returns the errors that the CRD's schema cannot find: replicas above the
-// platform's limit, names and selectors of metrics, and times of schedules.
+// platform's limit, names and selectors of metrics, times of schedules, and a minimum of 0 from which
+// nothing could wake the workload.
 func ValidateAutoScaler(a *v1alpha1.AutoScaler, limits v1alpha1.Limits) field.ErrorList {
 	path := field.NewPath("spec")
 	if a.DecodeError != "" {
@@ -43,7 +44,7 @@ func ValidateAutoScaler(a *v1alpha1.AutoScaler, limits v1alpha1.Limits) field.Er
 			errs = append(errs, field.Invalid(path.Child("timeZone"), s.TimeZone, err.Error()))
 		}
 	}
-	return errs
+	return append(errs, activationErrors(path, a)...)
 }
 
 func undecodable(message string) *field.Error {

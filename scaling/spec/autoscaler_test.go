@@ -44,7 +44,7 @@ func TestTheTimesOfSchedulesArePartOfTheValidation(t *testing.T) {
 
 func TestFC14_AStoredSpecPastTheSchemaIsInvalid(t *testing.T) {
 	for name, change := range map[string]func(*v1alpha1.AutoScalerSpec){
-		"no replicas":             func(s *v1alpha1.AutoScalerSpec) { s.MinReplicas = 0 },
+		"a negative minimum":      func(s *v1alpha1.AutoScalerSpec) { s.MinReplicas = -1 },
 		"no metrics":              func(s *v1alpha1.AutoScalerSpec) { s.Metrics, s.Schedules = nil, nil },
 		"an exponent in a target": func(s *v1alpha1.AutoScalerSpec) { s.Metrics[0].TargetPerReplica = "1e3" },
 		"a negative window": func(s *v1alpha1.AutoScalerSpec) {

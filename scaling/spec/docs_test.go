@@ -53,7 +53,7 @@ func TestTheExamplesInTheDocsAreValid(t *testing.T) {
 		"cpu": {Spec: v1alpha1.MetricProfileSpec{Endpoint: "main", Query: "vector(1)", Semantics: v1alpha1.SemanticsTotal}},
 	}
 	var scalers []*v1alpha1.AutoScaler
-	for _, file := range []string{"../../docs/metric-profiles.md", "../../docs/schedules.md"} {
+	for _, file := range []string{"../../docs/metric-profiles.md", "../../docs/schedules.md", "../../docs/scale-to-zero.md"} {
 		for _, text := range examples(t, file) {
 			var kind metav1.TypeMeta
 			require.NoError(t, yaml.Unmarshal([]byte(text), &kind))
@@ -77,6 +77,7 @@ func TestTheExamplesInTheDocsAreValid(t *testing.T) {
 			require.NotNil(t, profile, a.Spec.Metrics[i].MetricProfileRef)
 			_, err := MetricQuery(a, i, profile)
 			assert.NoError(t, err, a.Name)
+			assert.Empty(t, CheckActivation(a, i, profile), a.Name)
 		}
 	}
 }
@@ -85,6 +86,7 @@ func TestEveryFieldIsInTheDocs(t *testing.T) {
 	for file, of := range map[string]reflect.Type{
 		"../../docs/metric-profiles.md": reflect.TypeFor[v1alpha1.MetricProfileSpec](),
 		"../../docs/schedules.md":       reflect.TypeFor[v1alpha1.Schedule](),
+		"../../docs/scale-to-zero.md":   reflect.TypeFor[v1alpha1.ScaleToZero](),
 	} {
 		text, err := os.ReadFile(file)
 		require.NoError(t, err)

@@ -18,6 +18,12 @@ const RefreshInterval = 5 * time.Minute
 func Memory(a *v1alpha1.AutoScaler, now time.Time) scaling.Memory {
 	s := &a.Status
 	m := scaling.Memory{Target: string(s.TargetUID), Observed: now, LastDown: timeOf(s.LastScaleDownTime, now)}
+	available := meta.FindStatusCondition(s.Conditions, v1alpha1.ConditionMetricsAvailable)
+	failing := available != nil && available.Status == metav1.ConditionFalse
+	if s.Idle && failing {
+		// An outage goes on across restarts, or frequent ones would keep the workload at 0.
+		m.ActivityKnown = timeOf(&available.LastTransitionTime, now)
+	}
 	// The demand since an older decision is not known.
 	if s.LastDecision == nil || a.Generation != s.ObservedGeneration || now.Sub(s.LastDecision.Time.Time) > 2*RefreshInterval {
 		return m
@@ -25,8 +31,8 @@ func Memory(a *v1alpha1.AutoScaler, now time.Time) scaling.Memory {
 	m.PendingSince = timeOf(s.ScaleDownPendingSince, now)
 	// One metric may have been invalid before the others. The fallback then comes earlier, which only
 	// adds replicas.
-	if c := meta.FindStatusCondition(s.Conditions, v1alpha1.ConditionMetricsAvailable); c != nil && c.Status == metav1.ConditionFalse && s.RecommendedReplicas == nil {
-		m.InvalidSince = timeOf(&c.LastTransitionTime, now)
+	if failing && s.RecommendedReplicas == nil {
+		m.InvalidSince = timeOf(&available.LastTransitionTime, now)
 	}
 	return m
 }

@@ -40,6 +40,9 @@ func metric(a *v1alpha1.AutoScaler, i int, profile *v1alpha1.MetricProfile) (sca
 		translated.Semantics = semantics[profile.Spec.Semantics]
 		translated.Clearance = seconds(profile.Spec.ClearanceSeconds)
 	}
+	if err := setActivation(&translated, a, m); err != nil {
+		return scaling.Metric{}, fmt.Errorf("spec.metrics[%d].activationThreshold: %w", i, err)
+	}
 	return translated, nil
 }
 

@@ -50,6 +50,9 @@ func Policy(a *v1alpha1.AutoScaler, profiles []*v1alpha1.MetricProfile, now time
 		}
 		p.Metrics = []scaling.Metric{m}
 	}
+	if a.Spec.MinReplicas == 0 {
+		scaleToZero(&p, a)
+	}
 	return p, schedule, nil
 }
 

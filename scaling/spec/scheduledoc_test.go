@@ -16,8 +16,8 @@ import (
 var update = flag.Bool("update", false, "write the table of docs/schedules.md")
 
 const (
-	tableBegins = "<!-- what follows is written by go test ./scaling/spec -run TestTheTable -update -->\n"
-	tableEnds   = "<!-- until here -->\n"
+	tableBegins = "<!-- table: clock-changes -->\n"
+	tableEnds   = "<!-- end -->\n"
 )
 
 // TestTheTableOfClockChangesIsWhatSchedulesDo holds docs/schedules.md to the code.
@@ -66,5 +66,5 @@ func TestTheTableOfClockChangesIsWhatSchedulesDo(t *testing.T) {
 		require.NoError(t, os.WriteFile(file, []byte(want), 0o600))
 		return
 	}
-	require.Equal(t, want, string(text), "go test ./scaling/spec -run TestTheTable -update writes it")
+	require.Equal(t, want, string(text), "run make generate")
 }

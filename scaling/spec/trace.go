@@ -30,9 +30,14 @@ func Trace(p *scaling.Policy, schedule Schedule, o *scaling.Observation, d *scal
 			Raw: m.Raw, Tolerated: m.Tolerated, Bounded: m.Bounded, Stabilized: m.Stabilized, Limited: m.Limited,
 			Forecast: m.Forecast, Rule: m.Rule,
 		})
-		if i < len(o.Samples) {
-			describeSample(&t.Metrics[i], &p.Metrics[i], &o.Samples[i], m.Validity, o.Current)
+		if i >= len(o.Samples) {
+			continue
 		}
+		sample, validity := &o.Samples[i], m.Validity
+		if o.Current == 0 && p.Metrics[i].Activation == nil { // there are no pods to measure
+			sample, validity = &scaling.Sample{}, scaling.Invalid
+		}
+		describeSample(&t.Metrics[i], &p.Metrics[i], sample, validity, o.Current)
 	}
 	return t
 }
