@@ -63,6 +63,7 @@ func (r *Reconciler) confirm(ctx context.Context, e *evaluation) (err error) {
 	if c.binding, err = r.ownBinding(ctx, e); err != nil {
 		return err
 	}
+	e.recognizeIdle(c.binding)
 	if e.guard() == v1alpha1.GuardOpen && c.binding.Closed() {
 		// Before anything can fail, so that the user can scale by hand.
 		if c.binding, err = r.Arbiter.Update(ctx, c.binding, c.binding.Phase(), v1alpha1.GuardOpen, ""); err != nil {
@@ -80,6 +81,11 @@ func (r *Reconciler) confirm(ctx context.Context, e *evaluation) (err error) {
 	defer r.locks.lock(e.bindingName())()
 	ctx, cancel := context.WithTimeout(ctx, claimDeadline)
 	defer cancel()
+	if e.target.idle { // before the confirmation, after which startIdle no longer applies
+		if err := r.markIdle(ctx, e); err != nil {
+			return err
+		}
+	}
 	confirmed, err := r.Arbiter.Confirm(ctx, c.binding, e.target.uid, e.guard())
 	if err == nil {
 		c.binding = confirmed
@@ -89,7 +95,7 @@ func (r *Reconciler) confirm(ctx context.Context, e *evaluation) (err error) {
 
 // guard is closed while only this AutoScaler may write the count.
 func (e *evaluation) guard() v1alpha1.GuardState {
-	if e.paused() || e.target.replicas == 0 {
+	if e.paused() || e.target.replicas == 0 && !e.target.idle {
 		return v1alpha1.GuardOpen
 	}
 	return v1alpha1.GuardClosed
@@ -144,6 +150,9 @@ func (r *Reconciler) updateBinding(ctx context.Context, e *evaluation) error {
 		return r.openGuard(ctx, e.autoScaler, "", "")
 	case e.claim.ownership == nil:
 		return nil
+	}
+	if err := r.clearIdle(ctx, e); err != nil {
+		return err
 	}
 	phase, reason := v1alpha1.PhaseHeld, "no other writer changes the replica count any more"
 	if e.contended() {

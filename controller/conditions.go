@@ -79,7 +79,7 @@ func (e *evaluation) ready(target, bound, metrics, able *metav1.Condition) metav
 		return isTrue(bound.Reason, bound.Message)
 	case bound.Status == metav1.ConditionFalse:
 		return *bound
-	case e.target.replicas == 0:
+	case e.stopped():
 		return isTrue(able.Reason, able.Message)
 	case e.target.failure != "":
 		return *target
@@ -100,6 +100,8 @@ func (e *evaluation) readyAfterDecision(metrics, able *metav1.Condition) metav1.
 		return isTrue(able.Reason, able.Message) // it is tried again
 	case e.now.Before(e.readyAt()):
 		return isUnknown(v1alpha1.ReasonScaling, "the replica count was just changed")
+	case e.isIdle():
+		return isTrue(v1alpha1.ReasonIdle, fmt.Sprintf("there is no work, so the %s is scaled to 0; it is woken when there is", e.workload().Kind()))
 	case !e.decision.Usable():
 		return isTrue(metrics.Reason, e.noMetricMessage())
 	case e.contended():
@@ -151,7 +153,7 @@ func (e *evaluation) targetAvailable() metav1.Condition {
 		return isFalse(e.target.missing, e.target.message)
 	case e.target.uid == "":
 		return notEvaluated
-	case e.target.replicas == 0:
+	case e.stopped():
 		return isFalse(v1alpha1.ReasonTargetAtZero, e.atZeroMessage())
 	case e.target.failure != "":
 		return isFalse(v1alpha1.ReasonReplicaFailure, fmt.Sprintf("the %s cannot create all pods: %s", e.workload().Kind(), e.target.failure))
@@ -259,7 +261,7 @@ func (e *evaluation) ableToScale(bound *metav1.Condition) metav1.Condition {
 		return isFalse(v1alpha1.ReasonPaused, e.pausedMessage())
 	case e.claim.ownership == nil:
 		return isFalse(v1alpha1.ReasonNotBound, bound.Message)
-	case e.target.replicas == 0:
+	case e.stopped():
 		return isFalse(v1alpha1.ReasonTargetAtZero, e.atZeroMessage())
 	case e.trace == nil:
 		return awaitingSamples
@@ -330,6 +332,10 @@ var ruleMessages = map[string]string{
 	scaling.RuleFallbackFloor:            "no metric has been usable for fallback.afterSeconds: the replica count is raised to fallback.floorReplicas",
 	scaling.RuleFrozen:                   "a schedule freezes the replica count",
 	scaling.RuleForecastFloor:            "the load is expected to grow before new pods are ready, as on the days before",
+	scaling.RuleIdle:                     "no metric is active and no schedule sets a minimum, so the workload is scaled to 0",
+	scaling.RuleCoolingDown:              "no metric is active; the workload is scaled to 0 when that has lasted for scaleToZero.cooldownSeconds",
+	scaling.RuleAtMinActiveReplicas:      "the workload is awake, and the demand is below scaleToZero.minActiveReplicas, which is 1 by default",
+	scaling.RuleActivityUnknown:          "a metric that can wake the workload is not valid, so the workload is woken or kept awake",
 	scaling.RuleInvalidSpec:              "the policy cannot be evaluated",
 }
 

@@ -132,6 +132,6 @@ var problems = map[string][]string{
 		v1alpha1.ReasonForbidden, v1alpha1.ReasonScaleFailed, v1alpha1.ReasonEvaluationFailed, v1alpha1.ReasonContended,
 	},
 	v1alpha1.ConditionScalingLimited: {
-		scaling.RuleAtMaxReplicas, scaling.RuleAboveMaxReplicas, scaling.RuleFallbackFloor, scaling.RuleBelowMinReplicas,
+		scaling.RuleAtMaxReplicas, scaling.RuleAboveMaxReplicas, scaling.RuleFallbackFloor, scaling.RuleBelowMinReplicas, scaling.RuleActivityUnknown,
 	},
 }

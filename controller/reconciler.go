@@ -225,7 +225,7 @@ func (r *Reconciler) validate(_ context.Context, e *evaluation) (bool, error) {
 func (r *Reconciler) decide(_ context.Context, e *evaluation) (bool, error) {
 	e.state.recoverWrite(e)
 	e.base = e.current()
-	o := scaling.Observation{Now: e.now, Target: string(e.target.uid), Current: e.base, Samples: e.samples}
+	o := scaling.Observation{Now: e.now, Target: string(e.target.uid), Current: e.base, Idle: e.base == 0, Samples: e.samples}
 	if e.autoScaler.ForecastMode() == v1alpha1.ForecastScale {
 		o.Forecasts = e.forecasts()
 	}
@@ -242,7 +242,7 @@ func (e *evaluation) paused() bool { return e.autoScaler.PausedAt(e.now) }
 
 // mayWrite reports whether this AutoScaler may write the replica count now.
 func (e *evaluation) mayWrite() bool {
-	return !e.autoScaler.Spec.DryRun && e.claim.ownership != nil && !e.paused() && e.target.replicas > 0
+	return !e.autoScaler.Spec.DryRun && e.claim.ownership != nil && !e.paused() && !e.stopped()
 }
 
 // retry returns the error for which the queue backs off. Conflicts are repeated at once, and missing

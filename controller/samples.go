@@ -28,11 +28,13 @@ type metricInput struct {
 // sample subscribes to the metrics and reads their samples. A metric that cannot be queried has an
 // invalid sample and does not stop the others.
 func (r *Reconciler) sample(ctx context.Context, e *evaluation) (bool, error) {
-	if e.target.replicas == 0 {
+	if e.stopped() {
 		r.unsubscribe(nameOf(e.autoScaler))
+		e.state.suspend()
 		e.detectContention()
 		return true, nil
 	}
+	e.noteManualWake()
 	profiles, err := r.findSources(ctx, e)
 	if err != nil {
 		return true, err
@@ -80,13 +82,13 @@ func (r *Reconciler) findSources(ctx context.Context, e *evaluation) ([]*v1alpha
 // gatherPods finds the pods for each metric of pods. It returns an invalid sample for each metric whose
 // pods are unknown.
 func (r *Reconciler) gatherPods(ctx context.Context, e *evaluation) map[int]scaling.Sample {
-	problems, needed := map[int]scaling.Sample{}, !e.target.object.HasReady
+	problems, needed := map[int]scaling.Sample{}, !e.target.object.HasReady && e.target.replicas > 0
 	if needed {
 		r.countReadyPods(ctx, e)
 	}
 	for i := range e.inputs {
 		in := &e.inputs[i]
-		if e.policy.Metrics[i].PerPod == nil || e.samples[i].Reason != "" {
+		if e.policy.Metrics[i].PerPod == nil || e.samples[i].Reason != "" || e.lacksPods(i) {
 			continue
 		}
 		needed = true
@@ -125,6 +127,8 @@ func (r *Reconciler) readSamples(e *evaluation) time.Time {
 	for i := range e.inputs {
 		switch {
 		case e.samples[i].Reason != "":
+		case e.lacksPods(i):
+			e.samples[i] = scaling.Sample{Validity: scaling.Valid} // no pods, no load
 		case e.inputs[i].profile != nil:
 			e.samples[i] = e.addProfileQueries(&profiles, i)
 		default:
@@ -141,7 +145,7 @@ func (e *evaluation) mustWait() bool {
 	if !e.awaiting || e.baseReplicas() != e.target.replicas {
 		return false
 	}
-	o := scaling.Observation{Now: e.now, Target: string(e.target.uid), Current: e.target.replicas, Samples: e.samples}
+	o := scaling.Observation{Now: e.now, Target: string(e.target.uid), Current: e.target.replicas, Idle: e.target.replicas == 0, Samples: e.samples}
 	d, _ := scaling.Decide(&e.policy, &o, e.state.memory)
 	return !e.mayWrite() || !d.Usable() || d.Replicas <= o.Current
 }

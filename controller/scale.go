@@ -65,6 +65,11 @@ func (r *Reconciler) scale(ctx context.Context, e *evaluation) (bool, error) {
 // It returns the workload's resourceVersion.
 func (r *Reconciler) writeScale(ctx context.Context, e *evaluation, replicas int32) (version string, err error) {
 	defer r.locks.lock(e.bindingName())()
+	if replicas == 0 {
+		if err := r.markIdle(ctx, e); err != nil {
+			return "", err
+		}
+	}
 	scale, err := r.verifiedScale(ctx, e)
 	if err != nil {
 		return "", err

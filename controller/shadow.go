@@ -14,7 +14,7 @@ func (e *evaluation) current() int32 {
 	case !e.autoScaler.Spec.DryRun:
 		s.endShadow(e)
 		return e.baseReplicas()
-	case e.target.replicas == 0:
+	case e.stopped():
 		s.shadow = nil
 		return 0
 	case s.shadow == nil || s.shadow.target != e.target.uid:

@@ -102,7 +102,7 @@ func restoredState(a *v1alpha1.AutoScaler, now time.Time) *state {
 	stored := &a.Status
 	s := &state{uid: a.UID, memory: spec.Memory(a, now), contention: stored.Contention.DeepCopy(), fromStatus: true}
 	s.forecast = restoredForecast(stored.Forecast, now)
-	if stored.TargetReplicas != nil && *stored.TargetReplicas == 0 {
+	if stored.TargetReplicas != nil && *stored.TargetReplicas == 0 && !stored.Idle {
 		s.suspend()
 	}
 	switch {
@@ -162,7 +162,7 @@ func (s *state) recoverWrite(e *evaluation) {
 	// count out. Such a write is ours only if the guard has kept everybody else out. An unowned 1 may
 	// also be the API server's default after an apply that removed the count.
 	guarded := s.baseline != nil && e.mayWrite() && !e.mayHaveBeenInactive()
-	ours := e.target.scaledByUs() || guarded && e.target.unowned && e.target.replicas > 1
+	ours := e.target.scaledByUs() || guarded && e.target.unowned && (e.target.replicas > 1 || e.target.idle)
 	if before.target != e.target.uid || !ours {
 		return
 	}

@@ -66,6 +66,7 @@ func (e *evaluation) describeTarget(s *v1alpha1.AutoScalerStatus) {
 		s.TargetUID, s.AppliedReplicas, s.LastSuccessfulScaleTime = e.target.uid, nil, nil
 	}
 	s.TargetReplicas, s.ReadyReplicas = new(e.target.replicas), new(e.target.ready)
+	s.Idle = e.isIdle()
 	s.Contention = e.state.contention.DeepCopy()
 	e.state.describe(s)
 	if e.scaled {

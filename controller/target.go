@@ -32,6 +32,8 @@ type target struct {
 	replicas, ready int32
 	// unset: a deploy has removed a custom resource's count, which is restored. Until then it counts as 1.
 	unset bool
+	// idle: the count is 0, and that is an AutoScaler's own. It is known only with a claim.
+	idle bool
 	// selector selects the workload's pods. It is nil if they are unknown or not needed.
 	selector labels.Selector
 	// scaledBy is the field manager of the last change of the replica count, if that was a /scale write.
@@ -80,9 +82,6 @@ func (r *Reconciler) findTarget(ctx context.Context, e *evaluation) (bool, error
 		e.state.baseline, e.state.contention = nil, nil
 	}
 	t.describe(w)
-	if t.replicas == 0 {
-		e.state.suspend()
-	}
 	r.checkStoredCount(e)
 	if known := e.state.baseline; e.autoScaler.Status.TargetUID != t.uid && (known == nil || known.target != t.uid) {
 		e.state.contention = nil // of another workload
