@@ -4,6 +4,7 @@ import (
 	"context"
 	"sync"
 
+	"golang.org/x/time/rate"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
@@ -27,8 +28,9 @@ type GuardReconciler struct {
 	Client client.Client
 	Clock  clock.PassiveClock
 
-	mu    sync.Mutex
-	paces map[string]*pace
+	mu        sync.Mutex
+	paces     map[string]*pace
+	additions *rate.Limiter
 }
 
 // Reconcile updates the ScaleGuards of the namespace that the request names.
@@ -69,10 +71,10 @@ func (r *GuardReconciler) paceOf(namespace string) *pace {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.paces == nil {
-		r.paces = map[string]*pace{}
+		r.paces, r.additions = map[string]*pace{}, newAdditionLimiter()
 	}
 	if r.paces[namespace] == nil {
-		r.paces[namespace] = newPace()
+		r.paces[namespace] = newPace(r.additions)
 	}
 	return r.paces[namespace]
 }

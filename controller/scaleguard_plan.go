@@ -10,10 +10,11 @@ import (
 	"golang.org/x/time/rate"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding/workload"
 )
 
 // Every change of one entry writes a whole ScaleGuard, so the writes of a namespace are limited to
-// indexBurst + t · indexRate bytes in any time t. Ten thousand Deployments that are claimed within an
+// indexBurst + t · indexRate bytes in any time t. Ten thousand workloads that are claimed within an
 // hour cost 60 MB, not the 2 GB of a write for each.
 const (
 	// indexPause is the least time between two evaluations of a namespace.
@@ -24,6 +25,22 @@ const (
 	// scale right after a pause.
 	indexBurst = 4 << 20
 )
+
+// When many namespaces each get a claim every few seconds, every claim would cause a write. So changes
+// that only add entries share one limit, and the claims that arrive during the wait go into one write.
+const (
+	// additionRate is in writes per second, for all namespaces together.
+	additionRate  = 5
+	additionBurst = 200
+	// maxAdditionWait keeps the guard from lagging further behind when there are thousands of namespaces.
+	maxAdditionWait = 20 * time.Second
+)
+
+func newAdditionLimiter() *rate.Limiter { return rate.NewLimiter(additionRate, additionBurst) }
+
+// idleMark follows the key in the additional entry of an idle workload. With it, the guard keeps an
+// update of the workload from changing its count of 0.
+const idleMark = "@idle"
 
 // guardName is the name of a namespace's nth ScaleGuard.
 func guardName(n int) string {
@@ -69,9 +86,13 @@ func entryOf(b *v1alpha1.ScaleBinding) string {
 	if b.DecodeError != "" || !b.Closed() || b.Spec.OwnerRef == nil {
 		return ""
 	}
-	entry := v1alpha1.HeldEntry(b.Name, b.Spec.OwnerRef.Name)
+	key := string(workload.KeyOf(b.Spec.TargetRef))
+	entry := v1alpha1.HeldEntry(key, b.Spec.OwnerRef.Name)
 	if p := b.Spec.Predecessor; p != nil {
-		entry += b.Name + "<" + p.Resource + ":" + p.Name + "/"
+		entry += key + "<" + p.Resource + ":" + p.Name + "/"
+	}
+	if b.Spec.Idle {
+		entry += key + idleMark + "/"
 	}
 	return entry
 }
@@ -120,7 +141,8 @@ func changeTo(specs []v1alpha1.ScaleGuardSpec, namespace string, stored []v1alph
 	return c
 }
 
-// opens reports whether a stored entry is not wanted any more.
+// opens reports whether a stored entry is not wanted any more. The entry of a workload that has woken
+// up has no effect above 0, so its removal can wait and leaves the burst to pauses.
 func opens(specs []v1alpha1.ScaleGuardSpec, stored []v1alpha1.ScaleGuard) bool {
 	wanted := map[string]bool{"": true} // what is before the first "/" and after the last
 	for _, spec := range specs {
@@ -130,7 +152,7 @@ func opens(specs []v1alpha1.ScaleGuardSpec, stored []v1alpha1.ScaleGuard) bool {
 	}
 	for i := range stored {
 		for entry := range strings.SplitSeq(stored[i].Spec.Held, "/") {
-			if !wanted[entry] {
+			if !wanted[entry] && !strings.HasSuffix(entry, idleMark) {
 				return true
 			}
 		}
@@ -153,9 +175,14 @@ func entries(specs []v1alpha1.ScaleGuardSpec, stored []v1alpha1.ScaleGuard) (wan
 type pace struct {
 	checked, wrote time.Time
 	bucket         *rate.Limiter
+	// additions is shared by all namespaces. slot is the time that this one has reserved there, or zero.
+	additions *rate.Limiter
+	slot      time.Time
 }
 
-func newPace() *pace { return &pace{bucket: rate.NewLimiter(indexRate, indexBurst)} }
+func newPace(additions *rate.Limiter) *pace {
+	return &pace{bucket: rate.NewLimiter(indexRate, indexBurst), additions: additions}
+}
 
 // checkAfter returns the wait until the next evaluation; 0: now.
 func (p *pace) checkAfter(now time.Time) time.Duration {
@@ -174,16 +201,39 @@ func (p *pace) writeAfter(now time.Time, c *indexChange) time.Duration {
 		if wait := pause - now.Sub(p.wrote); wait > 0 && wait <= pause {
 			return wait
 		}
+		if wait := p.slotAfter(now); wait > 0 {
+			return wait
+		}
 	}
 	if !p.bucket.AllowN(now, cost) {
 		missing := float64(cost) - p.bucket.TokensAt(now)
 		return max(indexPause, seconds(missing/indexRate))
 	}
 	p.wrote = now
+	if !c.opens {
+		p.slot = time.Time{}
+	}
+	return 0
+}
+
+// slotAfter returns the wait until the namespace's turn to add entries, and reserves one if it has none.
+func (p *pace) slotAfter(now time.Time) time.Duration {
+	if p.slot.IsZero() {
+		reservation := p.additions.ReserveN(now, 1)
+		wait := reservation.DelayFrom(now)
+		if wait > maxAdditionWait {
+			reservation.CancelAt(now)
+			wait = maxAdditionWait
+		}
+		p.slot = now.Add(wait)
+	}
+	if wait := p.slot.Sub(now); wait > 0 && wait <= maxAdditionWait { // a clock that went back causes no wait
+		return wait
+	}
 	return 0
 }
 
 // failed allows the next write at once, because entries may be missing until then.
-func (p *pace) failed() { p.wrote = time.Time{} }
+func (p *pace) failed() { p.slot, p.wrote = p.wrote, time.Time{} }
 
 func seconds(s float64) time.Duration { return time.Duration(s * float64(time.Second)) }

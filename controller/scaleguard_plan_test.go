@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"golang.org/x/time/rate"
 	"pgregory.net/rapid"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
@@ -17,6 +18,7 @@ import (
 func closedBinding(deployment, owner string) v1alpha1.ScaleBinding {
 	b := v1alpha1.ScaleBinding{}
 	b.Namespace, b.Name = "production", deployment
+	b.Spec.TargetRef.Name = deployment
 	b.Spec.OwnerRef, b.Spec.OwnerUID = &v1alpha1.OwnerReference{Name: owner}, "u"
 	b.Spec.Guard = v1alpha1.GuardClosed
 	return b
@@ -51,6 +53,32 @@ func TestTheIndexHoldsTheClosedBindingsInOrder(t *testing.T) {
 
 	assert.Equal(t, []v1alpha1.ScaleGuardSpec{{Count: 2, Held: "/web=/worker=queue/"}}, got)
 	assert.Empty(t, indexOf([]v1alpha1.ScaleBinding{open, free, broken}, v1alpha1.MaxHeldBytes), "none where nothing is closed")
+}
+
+func TestEntryOf(t *testing.T) {
+	statefulSet := v1alpha1.TargetReference{APIVersion: "apps/v1", Kind: "StatefulSet", Name: "web"}
+	for name, tc := range map[string]struct {
+		spec v1alpha1.ScaleBindingSpec
+		want string
+	}{
+		"has the key of another kind": {v1alpha1.ScaleBindingSpec{TargetRef: statefulSet}, "StatefulSet.apps:web=web/"},
+		"takes the key from targetRef, not from the binding's name": {
+			v1alpha1.ScaleBindingSpec{TargetRef: v1alpha1.TargetReference{Name: "web.statefulset.apps"}}, "web.statefulset.apps=web/",
+		},
+		"adds the predecessor and the idle state": {
+			v1alpha1.ScaleBindingSpec{TargetRef: statefulSet, Idle: true, Predecessor: &v1alpha1.ManagerReference{Resource: "hpa", Name: "old"}},
+			"StatefulSet.apps:web=web/StatefulSet.apps:web<hpa:old/StatefulSet.apps:web@idle/",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := closedBinding("web.statefulset.apps", "web")
+			b.Spec.TargetRef, b.Spec.Idle, b.Spec.Predecessor = tc.spec.TargetRef, tc.spec.Idle, tc.spec.Predecessor
+			assert.Equal(t, tc.want, entryOf(&b))
+
+			b.Spec.Guard = v1alpha1.GuardOpen
+			assert.Empty(t, entryOf(&b), "an open guard has no entry")
+		})
+	}
 }
 
 func TestEveryClosedBindingIsInOnePieceOfTheIndexWithinItsLimit(t *testing.T) {
@@ -100,6 +128,8 @@ func TestTheChangeIsWhatSetsTheStoredGuardsApart(t *testing.T) {
 		"the last entry goes":                      {nil, stored, nil, []string{"guard"}, true},
 		"an entry was added":                       {specs, edited("/web=/"), []string{"guard"}, nil, false},
 		"an entry goes":                            {specs, edited("/web=/worker=queue/x=y/"), []string{"guard"}, nil, true},
+		"a workload has woken up":                  {specs, edited("/web=/web@idle/worker=queue/"), []string{"guard"}, nil, false},
+		"an idle workload is paused":               {specs, edited("/web=/worker=queue/x=/x@idle/"), []string{"guard"}, nil, true},
 		"another holder":                           {specs, edited("/web=old/worker=queue/"), []string{"guard"}, nil, true},
 		"a name that holds another's":              {specs, edited("/my-web=web/worker=queue/"), []string{"guard"}, nil, true},
 		"somebody's own guard":                     {specs, append([]v1alpha1.ScaleGuard{stray}, stored...), nil, []string{"mine"}, false},
@@ -125,7 +155,7 @@ func TestTheChangeIsWhatSetsTheStoredGuardsApart(t *testing.T) {
 // play has bindings close, one each interval, and writes whenever the pace allows.
 func play(t *testing.T, n int, interval time.Duration) (bytes, writes int, lag time.Duration) {
 	t.Helper()
-	p, all := newPace(), closedBindings(n)
+	p, all := newPace(newAdditionLimiter()), closedBindings(n)
 	closedAt := func(i int) time.Time { return noon.Add(time.Duration(i) * interval) }
 	var stored []v1alpha1.ScaleGuard
 	done := 0
@@ -173,7 +203,7 @@ func TestTenThousandArrivalsWriteInProportionToTheirTime(t *testing.T) {
 }
 
 func TestAnEntryThatGoesIsWrittenAtOnce(t *testing.T) {
-	p, all := newPace(), closedBindings(10_000)
+	p, all := newPace(newAdditionLimiter()), closedBindings(10_000)
 	full := storedAs(indexOf(all, v1alpha1.MaxHeldBytes))
 	now := noon
 	require.Zero(t, p.writeAfter(now, changeTo(indexOf(all, v1alpha1.MaxHeldBytes), "production", nil)))
@@ -198,9 +228,72 @@ func TestAnEntryThatGoesIsWrittenAtOnce(t *testing.T) {
 }
 
 func TestANamespaceIsLookedAtOnceASecondAndALookForgivesAClockThatWentBack(t *testing.T) {
-	p := newPace()
+	p := newPace(newAdditionLimiter())
 	assert.Zero(t, p.checkAfter(noon))
 	assert.Equal(t, 600*time.Millisecond, p.checkAfter(noon.Add(400*time.Millisecond)))
 	assert.Zero(t, p.checkAfter(noon.Add(time.Second)))
 	assert.Zero(t, p.checkAfter(noon.Add(-time.Hour)))
+}
+
+func TestAdditionLimit(t *testing.T) {
+	adds, removes := &indexChange{bytes: 100}, &indexChange{bytes: 100, opens: true}
+	exhausted := func(t *testing.T) *rate.Limiter {
+		t.Helper()
+		shared := newAdditionLimiter()
+		for range additionBurst {
+			require.Zero(t, newPace(shared).writeAfter(noon, adds), "a burst does not wait")
+		}
+		return shared
+	}
+
+	t.Run("combines the claims of many namespaces into few writes", func(t *testing.T) {
+		const namespaces, claims, interval = 100, 10_000, 30 * time.Millisecond
+		shared := newAdditionLimiter()
+		paces, pendingSince := make([]*pace, namespaces), make([]time.Time, namespaces)
+		for i := range paces {
+			paces[i] = newPace(shared)
+		}
+		writes, lag := 0, time.Duration(0)
+		for claim := range claims {
+			now := noon.Add(time.Duration(claim) * interval)
+			if i := claim % namespaces; pendingSince[i].IsZero() {
+				pendingSince[i] = now
+			}
+			for i, p := range paces {
+				if !pendingSince[i].IsZero() && p.writeAfter(now, adds) == 0 {
+					writes, lag = writes+1, max(lag, now.Sub(pendingSince[i]))
+					pendingSince[i] = time.Time{}
+				}
+			}
+		}
+		t.Logf("%d writes; an entry waited %s at most", writes, lag)
+		assert.LessOrEqual(t, writes, additionBurst+int((claims*interval).Seconds())*additionRate)
+		assert.LessOrEqual(t, lag, maxAdditionWait+interval)
+	})
+
+	t.Run("does not delay a removal while a slot is pending", func(t *testing.T) {
+		p := newPace(exhausted(t))
+		require.Positive(t, p.writeAfter(noon, adds))
+		assert.Zero(t, p.writeAfter(noon, removes))
+	})
+
+	t.Run("bounds the wait however many namespaces there are", func(t *testing.T) {
+		shared := exhausted(t)
+		for range 5000 {
+			p := newPace(shared)
+			wait := p.writeAfter(noon, adds)
+			require.Positive(t, wait)
+			require.LessOrEqual(t, wait, maxAdditionWait)
+			require.Zero(t, p.writeAfter(noon.Add(wait), adds))
+		}
+		assert.Zero(t, newPace(shared).writeAfter(noon.Add(maxAdditionWait+time.Second), adds), "they leave no backlog")
+	})
+
+	t.Run("lets a failed write keep its slot", func(t *testing.T) {
+		p := newPace(exhausted(t))
+		now := noon.Add(p.writeAfter(noon, adds))
+		require.Zero(t, p.writeAfter(now, adds))
+		p.failed()
+		assert.Zero(t, p.writeAfter(now, adds))
+	})
 }

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: autoscale-operator
-description: Decides who may set the replica count of a Deployment, and scales it on CPU, memory and other metrics.
+description: Decides who may set the replica count of a workload, and scales it on CPU, memory and other metrics.
 type: application
 # The chart and the operator are released together, under one version.
 version: 0.1.0

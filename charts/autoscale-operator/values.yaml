@@ -1,21 +1,21 @@
-# Number of pods. All serve admission; one of them, the leader, scales.
+# Number of operator pods. All of them serve admission requests, and the elected leader scales.
 replicaCount: 2
 
 image:
-  # Image repository.
+  # Image repository. The default is a placeholder, because no image is published. make deploy sets it.
   repository: registry.example.com/platform/autoscale-operator
-  # Tag of the image; empty: the chart's appVersion.
+  # Image tag. Defaults to the chart's appVersion.
   tag: ""
-  # Digest of the image, as sha256:…; overrides the tag.
+  # Image digest, in the form sha256:…. Overrides the tag.
   digest: ""
   # Image pull policy: IfNotPresent, Always or Never.
   pullPolicy: IfNotPresent
-# Secrets to pull the image with, as [{name: …}].
+# Image pull secrets, in the form [{name: …}].
 imagePullSecrets: []
 
 # Replaces the chart's name in object names.
 nameOverride: ""
-# Prefix of object names; empty: the release and chart names.
+# Prefix of object names. By default it is derived from the names of the release and the chart.
 fullnameOverride: ""
 
 # Whether to adapt to OpenShift even if its APIs are not detected, as in helm template. OpenShift
@@ -25,7 +25,7 @@ openshift: false
 serviceAccount:
   # Whether to create the operator's ServiceAccount.
   create: true
-  # Name of the ServiceAccount; empty: the Deployment's name.
+  # Name of the ServiceAccount. Defaults to the name of the operator's Deployment.
   name: ""
   # Annotations of the ServiceAccount.
   annotations: {}
@@ -36,16 +36,21 @@ rbac:
   # Whether to aggregate the operator's kinds into the view, edit and admin ClusterRoles.
   aggregate: true
 
-# Namespaces to watch; empty: all. A list also limits the operator's RBAC, webhooks and guard,
-# so another release can manage other namespaces.
+# Namespaces to watch. If it is empty, the operator watches all of them. A list also limits the
+# operator's RBAC, webhooks and guard, so another release can manage other namespaces.
 watchNamespaces: []
 
 # The operator's configuration file (docs/configuration.md). A change restarts the pods.
 config:
-  # Bounds of every AutoScaler.
+  # Limits that apply to every AutoScaler.
   limits:
-    # The largest spec.maxReplicas.
+    # The highest spec.maxReplicas that is allowed.
     maxReplicas: 1000
+  # Kinds that AutoScalers may scale in addition to Deployments, for example
+  # [{apiVersion: apps/v1, kind: StatefulSet}]. Any kind with a scale subresource works. Set
+  # resource if the plural is not the lower-case kind followed by "s", and replicasPath if the
+  # count is not at .spec.replicas. The operator's RBAC and the guard cover only these kinds.
+  targetKinds: []
   # Prometheus servers that MetricProfiles refer to by name. It may be empty: CPU and memory
   # metrics need none. This list is stored in a ConfigMap, so inline passwords and tokens are
   # rejected: use endpointSecrets. http_headers, params and endpoint_params are not checked for
@@ -60,8 +65,8 @@ config:
     custom: false
     # Whether metrics of type External are allowed (external.metrics.k8s.io).
     external: false
-  # Other kinds that set replica counts, besides HPAs. The operator gets permission to watch
-  # them, and the guard refuses new ones for a Deployment that is held.
+  # Kinds other than HPAs that set replica counts. The operator gets permission to watch them,
+  # and the guard rejects new ones that target a held workload.
   managers:
     - group: keda.sh
       version: v1alpha1
@@ -79,13 +84,31 @@ config:
         object.spec.?dryRun.orValue(false) ? [] :
         [{"apiVersion": object.spec.scaleTargetRef.?apiVersion.orValue(""),
         "kind": object.spec.scaleTargetRef.kind, "name": object.spec.scaleTargetRef.name}]
+    - group: datadoghq.com
+      version: v1alpha2
+      resource: datadogpodautoscalers
+      kind: DatadogPodAutoscaler
+      targets: >-
+        object.spec.?applyPolicy.?mode.orValue("") == "Preview" ||
+        object.spec.?applyPolicy.?scaleUp.?strategy.orValue("") == "Disabled" &&
+        object.spec.?applyPolicy.?scaleDown.?strategy.orValue("") == "Disabled" ? [] :
+        [{"apiVersion": object.spec.targetRef.?apiVersion.orValue(""),
+        "kind": object.spec.targetRef.kind, "name": object.spec.targetRef.name}]
+    - group: argoproj.io
+      version: v1alpha1
+      resource: rollouts
+      kind: Rollout
+      targets: >-
+        object.spec.?workloadRef.?scaleDown.orValue("") in ["onsuccess", "progressively"] ?
+        [{"apiVersion": object.spec.workloadRef.?apiVersion.orValue(""),
+        "kind": object.spec.workloadRef.kind, "name": object.spec.workloadRef.name}] : []
   # Defaults for fields that an AutoScaler omits.
   defaults: {}
   # Authorization of claims on a replica count.
   claims:
-    # Whether claiming a Deployment requires the verb "claim" on the ScaleBinding.
+    # Whether claiming a workload requires the verb "claim" on the ScaleBinding.
     requirePermission: false
-  # The platform's own rules for AutoScalers.
+  # Custom admission rules for AutoScalers, written in CEL.
   rules: []
 
 metricProfiles:
@@ -97,23 +120,24 @@ metricProfiles:
   # endpoint stores the metrics of several clusters.
   labelMatchers: {}
 
-# Secrets in the release's namespace to mount in the configuration's directory, as
-# [{name: prometheus, keys: [token, ca.crt]}]: credentials_file: prometheus/token.
+# Secrets in the release's namespace to mount for config.endpoints. For example, with
+# [{name: prometheus, keys: [token]}], an endpoint can set credentials_file: prometheus/token.
 endpointSecrets: []
 
 guard:
-  # Whether the API server protects the replica counts of held Deployments from other writers.
+  # Whether the API server protects the replica counts of held workloads from other writers.
   enabled: true
   # Action for requests that violate a rule: Off, Audit, Warn or Deny.
   modes:
-    # Writes to a held Deployment's scale subresource.
+    # Writes to a held workload's scale subresource.
     scale: Deny
-    # Updates of a held Deployment that change its count. Also accepts Preserve, which keeps the
-    # count and applies the rest; before Kubernetes 1.36 the operator restores the count at once.
+    # Updates that change the count of a held workload of any kind. Also accepts Preserve, which
+    # keeps the count and applies the rest. Before Kubernetes 1.36, Preserve admits the change and
+    # the operator restores the count.
     deployments: Preserve
-    # New HPAs for a held Deployment.
+    # New HPAs that target a held workload.
     horizontalPodAutoscalers: Deny
-    # New objects of config.managers for a held Deployment.
+    # New objects of the kinds in config.managers that target a held workload.
     managers: Deny
   # Groups whose members bypass every rule.
   breakGlassGroups:
@@ -122,8 +146,8 @@ guard:
   exemptNamespaces: []
 
 webhook:
-  # Port of the pods that the webhooks are served on. The API server must reach it: some
-  # managed clusters open 443 and 10250 only; choose 10250 there.
+  # Container port of the webhooks. The API server must be able to reach it. Use 10250 on managed
+  # clusters that allow only ports 443 and 10250.
   port: 9443
   # Failure policy of the webhooks: Fail or Ignore. They match only the operator's own kinds.
   failurePolicy: Fail
@@ -133,11 +157,11 @@ webhook:
   # metrics.port and healthPort so that they are free on the nodes.
   hostNetwork: false
   # Secret prefix of the webhooks' paths, at least 32 lower-case letters and digits.
-  # Empty: the release generates and keeps one (see docs/gitops.md for tools that render
-  # without the cluster).
+  # If it is empty, the release generates one and keeps it. See docs/gitops.md for tools that
+  # render the chart without access to the cluster.
   pathSecret: ""
-  # PEM of the CA whose client certificates your API servers present to webhooks. It must issue
-  # no others. Empty: they present none, as usual.
+  # PEM certificate of the CA that signs the client certificates that your API servers present to
+  # webhooks. It must not sign any others. Leave it empty if they present none, which is typical.
   clientCA: ""
   # Annotations of both webhook configurations, for a custom CA injector.
   annotations: {}
@@ -148,41 +172,41 @@ certificates:
   # Source of the serving certificate: cert-manager, provided (you supply the Secret and the
   # CA bundles), or generated (by the chart, for trials without cert-manager).
   mode: cert-manager
-  # Mode provided: the Secret with tls.crt and tls.key (and ca.crt, for the ServiceMonitor).
+  # In mode provided, the Secret that contains tls.crt and tls.key (and ca.crt, for the ServiceMonitor).
   secretName: ""
-  # Mode cert-manager: an issuer of your own, as {group: …, kind: …, name: …}; without one the
-  # release has a CA of its own.
+  # In mode cert-manager, an existing issuer to use, in the form {group: …, kind: …, name: …}.
+  # By default, the release creates its own CA.
   issuerRef: {}
-  # Mode cert-manager: lifetime of the release's own CA.
+  # In mode cert-manager, the lifetime of the release's own CA.
   caDuration: 87600h
-  # Mode cert-manager: how long before expiry the CA is renewed; its key stays.
+  # In mode cert-manager, how long before it expires the CA is renewed. It keeps its key.
   caRenewBefore: 8760h
-  # Mode cert-manager: lifetime of the serving certificate.
+  # In mode cert-manager, the lifetime of the serving certificate.
   duration: 2160h
-  # Mode cert-manager: how long before expiry the serving certificate is renewed.
+  # In mode cert-manager, how long before it expires the serving certificate is renewed.
   renewBefore: 720h
 
 crds:
   # Whether the release installs and upgrades the CRDs. Enable it in one release per cluster.
   enabled: true
-  # Whether the CRDs, and with them all AutoScalers, stay when the release is uninstalled.
+  # Whether to keep the CRDs, and therefore all AutoScalers, when the release is uninstalled.
   keep: true
 
 metrics:
-  # Whether the operator serves metrics of its own.
+  # Whether the operator serves its own metrics.
   enabled: true
-  # Port of the pods that metrics are served on.
+  # Container port of the metrics endpoint.
   port: 8443
   # Whether metrics are served over TLS and require permission to get /metrics.
   secure: true
-  # ServiceAccounts that may read metrics, as [{namespace: monitoring, name: prometheus-k8s}].
+  # ServiceAccounts that may read metrics, for example [{namespace: monitoring, name: prometheus-k8s}].
   readers: []
   serviceMonitor:
     # Whether to create a ServiceMonitor (Prometheus operator).
     enabled: false
     # How often metrics are scraped.
     interval: 30s
-    # How long a scrape may take; empty: Prometheus' own default.
+    # Scrape timeout. If it is empty, the default of Prometheus applies.
     scrapeTimeout: ""
     # Labels by which Prometheus selects it.
     labels: {}
@@ -191,12 +215,13 @@ metrics:
     enabled: false
     # Labels by which Prometheus selects it.
     labels: {}
-    # Address of the runbooks; alerts link to their sections.
+    # URL of the runbooks. Each alert links to its section there. The default is a placeholder, so
+    # set it to your copy of docs/runbooks.md.
     runbookURL: https://git.example.com/platform/autoscale-operator/docs/runbooks.md
   dashboard:
     # Whether to create a ConfigMap with the Grafana dashboard.
     enabled: false
-    # Its namespace; empty: the release's.
+    # Namespace of the ConfigMap. Defaults to the release's namespace.
     namespace: ""
     # Labels by which Grafana's sidecar selects it.
     labels:
@@ -208,32 +233,32 @@ networkPolicy:
   # Whether to create a NetworkPolicy: ingress for webhooks and metrics, egress for DNS, the API
   # server and the endpoints. It has no effect with hostNetwork.
   enabled: false
-  # Peers that may call the webhooks; empty: all, because the API server is not a pod.
+  # Peers that may call the webhooks. By default any peer may, because the API server is not a pod.
   webhookFrom: []
-  # Peers that may scrape metrics; empty: all.
+  # Peers that may scrape metrics. By default any peer may.
   metricsFrom: []
-  # Egress peers for DNS; empty: anywhere.
+  # Egress peers for DNS. By default any destination is allowed.
   dnsTo: []
   # Ports of DNS servers. Most network plugins match the pod's port, not the Service's.
   # On OpenShift that is 5353.
   dnsPorts: [53]
-  # Egress peers for the API server; empty: anywhere.
+  # Egress peers for the API server. By default any destination is allowed.
   apiServerTo: []
   # Ports of the API server: the Service's port and its target port.
   apiServerPorts: [443, 6443]
-  # Egress peers for the Prometheus endpoints; empty: anywhere.
+  # Egress peers for the Prometheus endpoints. By default any destination is allowed.
   endpointsTo: []
   # Endpoint ports in addition to those in the URLs, such as a Service's target port.
   endpointPorts: []
 
 podDisruptionBudget:
-  # Whether to create a budget, with two replicas or more.
+  # Whether to create a PodDisruptionBudget. It is created only if there are at least two replicas.
   enabled: true
   # How many pods may be unavailable, as a number or a percentage.
   maxUnavailable: 1
 
-# Requests and limits of the pods. There is no limit of CPU: it would delay admission. The
-# memory is for about 5,000 AutoScalers; see docs/performance.md.
+# Resource requests and limits of the pods. There is no CPU limit, because throttling would delay
+# admission. The memory limit is enough for about 5,000 AutoScalers (see docs/performance.md).
 resources:
   requests:
     cpu: 100m
@@ -241,14 +266,14 @@ resources:
   limits:
     memory: 512Mi
 
-# Labels of nodes that pods may run on.
+# Node selector of the pods.
 nodeSelector:
   kubernetes.io/os: linux
-# Tolerations of pods.
+# Tolerations of the pods.
 tolerations: []
-# Affinity of pods.
+# Affinity rules of the pods.
 affinity: {}
-# How pods are spread; without a labelSelector it is the release's.
+# Topology spread constraints of the pods. The labelSelector defaults to the release's pods.
 topologySpreadConstraints:
   - maxSkew: 1
     topologyKey: kubernetes.io/hostname
@@ -256,20 +281,20 @@ topologySpreadConstraints:
   - maxSkew: 1
     topologyKey: topology.kubernetes.io/zone
     whenUnsatisfiable: ScheduleAnyway
-# Priority class of pods; empty: the cluster's default.
+# Priority class of the pods. If it is empty, the cluster's default applies.
 priorityClassName: ""
-# Annotations of pods.
+# Additional annotations of the pods.
 podAnnotations: {}
-# Labels of pods.
+# Additional labels of the pods.
 podLabels: {}
 
 # Log level: error, info or debug.
 logLevel: info
 # Log format: json or console.
 logFormat: json
-# Port of the pods for probes.
+# Container port of the health probes.
 healthPort: 8081
-# AutoScalers evaluated at once. None waits for a metric.
+# How many AutoScalers are evaluated concurrently. An evaluation never waits for a metric query.
 maxConcurrentReconciles: 16
 # Total time for a pod to shut down, including shutdownDelaySeconds.
 terminationGracePeriodSeconds: 40

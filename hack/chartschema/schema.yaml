@@ -145,6 +145,16 @@ properties:
         properties:
           maxReplicas: {type: integer, minimum: 1, maximum: 100000}
           max_replicas: {deprecated: true, type: integer, minimum: 1, maximum: 100000}
+      targetKinds:
+        type: array
+        items:
+          type: object
+          required: [apiVersion, kind]
+          properties:
+            apiVersion: {type: string, pattern: '^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[a-z]([-a-z0-9]*[a-z0-9])?$'}
+            kind: {type: string, pattern: '^[A-Z][A-Za-z0-9]*$'}
+            resource: {type: string, pattern: '^[a-z]([-a-z0-9]*[a-z0-9])?$'}
+            replicasPath: {type: string, pattern: '^\.spec(\.[A-Za-z_][-A-Za-z0-9_]*)+$'}
       endpoints:
         type: array
         items:

@@ -117,7 +117,7 @@ func TestSnapshots(t *testing.T) {
 		if *update {
 			require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
 		}
-		assert.Equal(t, read(t, path), text, "go test ./test/chart -run TestSnapshots -update")
+		assert.Equal(t, read(t, path), text, "run make generate")
 	})
 }
 

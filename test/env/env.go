@@ -32,6 +32,7 @@ import (
 	"example.com/platform/autoscale-operator/test/env/cluster"
 	"example.com/platform/autoscale-operator/test/env/install"
 	"example.com/platform/autoscale-operator/test/fixture"
+	"example.com/platform/autoscale-operator/test/managers/kinds"
 )
 
 // OperatorUser is the operator's user name at the API server.
@@ -52,6 +53,7 @@ type settings struct {
 	operator    bool
 	webhooks    bool
 	guard       bool
+	targetKinds bool
 	controllers bool
 	oldest      bool
 	nodes       int
@@ -73,6 +75,9 @@ func Operator() Option { return func(s *settings) { s.webhooks, s.operator = tru
 
 // Guard installs the operator's admission policies.
 func Guard() Option { return func(s *settings) { s.guard = true } }
+
+// TargetKinds installs the operator for the kinds of package kinds too. It does not install their CRDs.
+func TargetKinds() Option { return func(s *settings) { s.targetKinds = true } }
 
 // Controllers runs the controllers of Deployments, ReplicaSets, StatefulSets, HPAs and namespaces,
 // and the garbage collector.
@@ -194,9 +199,11 @@ func start(ctx context.Context, s settings) (*Env, error) {
 	err = e.install(ctx, root, s)
 	if err == nil && s.operator {
 		e.Metrics = fixture.StartMetricServer()
-		e.running, err = e.startOperator(ctx, filepath.Join(c.Dir(), "operator"), OperatorOptions{
-			Config: fmt.Sprintf("endpoints: [{name: main, url: %[1]q}, {name: other, url: %[1]q}]", e.Metrics.URL()),
-		})
+		config := fmt.Sprintf("endpoints: [{name: main, url: %[1]q}, {name: other, url: %[1]q}]", e.Metrics.URL())
+		if s.targetKinds {
+			config += kinds.Config
+		}
+		e.running, err = e.startOperator(ctx, filepath.Join(c.Dir(), "operator"), OperatorOptions{Config: config})
 	}
 	if err != nil {
 		return nil, errors.Join(err, e.stop(true))
@@ -235,10 +242,11 @@ func (e *Env) install(ctx context.Context, root string, s settings) (err error) 
 			return err
 		}
 	}
-	e.installation, err = install.Apply(ctx, e.Config, install.Options{
-		Root: root, Dir: filepath.Join(e.cluster.Dir(), "operator"), WebhookPort: e.WebhookPort, Guard: s.guard,
-	})
-	if err != nil {
+	options := install.Options{Root: root, Dir: filepath.Join(e.cluster.Dir(), "operator"), WebhookPort: e.WebhookPort, Guard: s.guard}
+	if s.targetKinds {
+		options.Values = kinds.Values()
+	}
+	if e.installation, err = install.Apply(ctx, e.Config, options); err != nil {
 		return err
 	}
 	e.Operator, e.OperatorKubeconfig, e.WebhookCertDir = e.installation.Config, e.installation.Kubeconfig, e.installation.CertDir

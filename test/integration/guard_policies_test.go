@@ -10,9 +10,11 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"helm.sh/helm/v4/pkg/strvals"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -20,6 +22,7 @@ import (
 	"example.com/platform/autoscale-operator/test/env/chart"
 	"example.com/platform/autoscale-operator/test/env/install"
 	"example.com/platform/autoscale-operator/test/managers/crds"
+	"example.com/platform/autoscale-operator/test/managers/kinds"
 )
 
 func decodeObjects(t require.TestingT, manifests string) []*unstructured.Unstructured {
@@ -36,9 +39,21 @@ func isPolicy(o *unstructured.Unstructured) bool {
 	return o.GetLabels()["app.kubernetes.io/component"] == "guard"
 }
 
-// policies renders the chart's admission policies with these values.
-func policies(t require.TestingT, values string) []*unstructured.Unstructured {
-	all, err := chart.Render(chart.Release{}, chart.Set(values))
+// canPreserve reports whether the API server has MutatingAdmissionPolicies.
+func canPreserve() bool {
+	_, err := admin.RESTMapper().RESTMapping(schema.GroupKind{Group: "admissionregistration.k8s.io", Kind: "MutatingAdmissionPolicy"}, "v1")
+	return err == nil
+}
+
+// policies renders the environment's admission policies with these additional values.
+func policies(t require.TestingT, settings string) []*unstructured.Unstructured {
+	values := kinds.Values()
+	require.NoError(t, strvals.ParseInto(settings, values))
+	var release chart.Release
+	if !canPreserve() {
+		release.KubeVersion = chart.OldestKubernetes
+	}
+	all, err := chart.Render(release, values)
 	require.NoError(t, err)
 	return slices.DeleteFunc(all, func(o *unstructured.Unstructured) bool { return !isPolicy(o) })
 }

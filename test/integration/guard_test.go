@@ -121,6 +121,7 @@ func (h *harness) requireGuarded(message, rule, deployment, holder string) {
 	h.Helper()
 	require.Contains(h, message, "ValidatingAdmissionPolicy '"+rule+"'")
 	require.Contains(h, message, "AutoScaler "+holder+" holds the replica count of Deployment "+h.namespace+"/"+deployment)
+	require.Contains(h, message, "kubectl autoscaler pause "+holder+" -n "+h.namespace)
 	require.Contains(h, message, "kubectl -n "+h.namespace+" patch autoscalers.autoscale.example.com "+holder+
 		` --type=merge -p '{"spec":{"paused":true,"pausedUntil":null}}'`)
 }
@@ -249,7 +250,7 @@ func TestOnlyTheOperatorWritesItsOwnKinds(t *testing.T) {
 				t.Helper()
 				require.True(t, apierrors.IsForbidden(err), "%v", err)
 				require.ErrorContains(t, err, "only the operator writes a "+kind)
-				require.ErrorContains(t, err, "pause its AutoScaler; to free the Deployment, delete the AutoScaler")
+				require.ErrorContains(t, err, "pause its AutoScaler. To free the workload, delete the AutoScaler")
 				require.ErrorContains(t, err, "delete scaleguards.autoscale.example.com --all", "the entry outlives its binding while the operator is down")
 			}
 			requireForbidden(u.Create(t.Context(), obj.DeepCopyObject().(client.Object)))

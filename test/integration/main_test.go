@@ -44,7 +44,7 @@ var (
 
 func TestMain(m *testing.M) {
 	log.SetLogger(zap.New(zap.WriteTo(os.Stderr), zap.UseDevMode(true), zap.Level(zapcore.ErrorLevel)))
-	env.Main(m, func(e *env.Env) error { return prepare(context.Background(), e) }, env.Webhooks(), env.Guard())
+	env.Main(m, func(e *env.Env) error { return prepare(context.Background(), e) }, env.Webhooks(), env.Guard(), env.TargetKinds())
 }
 
 // prepare serves the operator's webhooks from this process.

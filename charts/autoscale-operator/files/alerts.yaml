@@ -1,15 +1,14 @@
-# A plain Prometheus rules file: `promtool check rules` takes it, and
-# the chart makes it a PrometheusRule, with metrics.prometheusRule.runbookURL in the place
-# of RUNBOOK_URL. docs/monitoring.md lists the alerts; test/alerts fires each of them.
+# A plain Prometheus rules file that `promtool check rules` accepts. The chart turns it into a
+# PrometheusRule and replaces RUNBOOK_URL with metrics.prometheusRule.runbookURL.
+# docs/monitoring.md lists the alerts, and test/alerts makes each of them fire.
 #
-# The operator's series have labels `namespace` and `endpoint` of their own, so it must be
-# scraped with honor_labels. Series without a namespace get the operator's. `job`
-# and `service` identify the release. After a leader change the series continue under
-# another `instance`, so that is aggregated away.
+# The operator's series have their own `namespace` and `endpoint` labels, so it must be scraped
+# with honor_labels. Series without a namespace get the operator's. `job` and `service` identify
+# the Helm release. `instance` is aggregated away, because it changes with the leader.
 groups:
 - name: autoscale-operator
   rules:
-  # The second half is for two installs that share a Prometheus, of which one is gone.
+  # The second half covers two installations that share a Prometheus, when one of them is down.
   - alert: AutoscaleOperatorDown
     expr: |-
       absent(autoscale_leader)
@@ -22,10 +21,10 @@ groups:
     labels:
       severity: critical
     annotations:
-      summary: No replica of the autoscale-operator{{ with $labels.namespace }} in {{ . }}{{ end }} is scraped.
+      summary: No replica of the autoscale-operator{{ with $labels.namespace }} in {{ . }}{{ end }} is being scraped.
       description: >-
-        Either none runs or Prometheus does not reach them. Without an operator every replica count
-        stays as it is, and no AutoScaler can be created or changed.
+        Either no replica is running or Prometheus cannot reach any. While the operator is down, replica
+        counts stay as they are, and AutoScalers cannot be created or changed.
       runbook_url: RUNBOOK_URL#autoscaleoperatordown
 
   - alert: AutoscaleNoLeader
@@ -34,10 +33,10 @@ groups:
     labels:
       severity: critical
     annotations:
-      summary: No replica of the operator in {{ $labels.namespace }} leads.
+      summary: No replica of the operator in {{ $labels.namespace }} is the leader.
       description: >-
-        Replicas run, but none of them holds the lease, so nothing is scaled. Admission and the guard
-        still work.
+        The replicas are running, but none of them holds the lease, so nothing is being scaled. Admission and
+        the guard still work.
       runbook_url: RUNBOOK_URL#autoscalenoleader
 
   - alert: AutoscaleSeveralLeaders
@@ -46,10 +45,10 @@ groups:
     labels:
       severity: critical
     annotations:
-      summary: '{{ $value }} replicas of the operator in {{ $labels.namespace }} lead at the same time.'
+      summary: '{{ $value }} replicas of the operator in {{ $labels.namespace }} are leaders at the same time.'
       description: >-
-        They scale the same Deployments from separate state. Each write is still checked
-        by the API server against the count that was decided on.
+        They scale the same workloads independently, so replica counts may go up and down. Each write is still
+        checked against the count that its decision was based on.
       runbook_url: RUNBOOK_URL#autoscaleseveralleaders
 
   - alert: AutoscaleReconcileErrors
@@ -65,7 +64,7 @@ groups:
     annotations:
       summary: '{{ $value | humanizePercentage }} of the reconciles of {{ $labels.controller }} by the operator in {{ $labels.namespace }} fail.'
       description: >-
-        They are retried with backoff. The leader's log has the objects and errors.
+        Failed reconciles are retried with backoff. The leader's log names the objects and the errors.
       runbook_url: RUNBOOK_URL#autoscalereconcileerrors
 
   - alert: AutoscaleDecisionLagHigh
@@ -79,8 +78,8 @@ groups:
     annotations:
       summary: Decisions of the operator in {{ $labels.namespace }} come {{ $value | humanizeDuration }} after their samples.
       description: >-
-        This is the 99th percentile of the time from a sample to its decision. The target
-        is 2 s; scale-ups are late by this much.
+        This is the 99th percentile of the time from a sample to its decision, which should stay below 2
+        seconds. Scale-ups are delayed by the same amount.
       runbook_url: RUNBOOK_URL#autoscaledecisionlaghigh
 
   - alert: AutoscaleCertificateExpiring
@@ -93,12 +92,14 @@ groups:
     annotations:
       summary: The serving certificate of {{ $labels.instance }} in {{ $labels.namespace }} expires in {{ $value | humanizeDuration }}.
       description: >-
-        It should have been renewed by now. Once it has expired the replica is not ready, and where no
-        replica is, no AutoScaler and no MetricProfile can be created or changed.
+        The certificate should have been renewed by now. When it expires, the replica becomes unready. If no
+        replica is ready, AutoScalers and MetricProfiles cannot be created or changed.
       runbook_url: RUNBOOK_URL#autoscalecertificateexpiring
 
 - name: autoscale-replicas
   rules:
+  # A workload at 0 has no pods to report metrics. If the metric that wakes an idle workload fails,
+  # the operator starts a pod, and these two alerts apply again.
   - alert: AutoscaleNoUsableMetric
     expr: |-
       (
@@ -106,14 +107,15 @@ groups:
         unless on (namespace, autoscaler) autoscale_recommended_replicas
       )
       and on (namespace, autoscaler) autoscale_autoscaler_info{mode="Active"}
+      unless on (namespace, autoscaler) autoscale_target_replicas == 0
     for: 10m
     labels:
       severity: critical
     annotations:
       summary: AutoScaler {{ $labels.namespace }}/{{ $labels.autoscaler }} has no usable metric.
       description: >-
-        The replica count is held, or raised to spec.fallback.floorReplicas where there is one,
-        whatever the load is.
+        The replica count no longer follows the load. It stays as it is, or is raised to
+        spec.fallback.floorReplicas if that is set.
       runbook_url: RUNBOOK_URL#autoscalenousablemetric
 
   - alert: AutoscaleMetricsInvalid
@@ -123,13 +125,15 @@ groups:
         and on (namespace, autoscaler) autoscale_recommended_replicas
       )
       and on (namespace, autoscaler) autoscale_autoscaler_info{mode="Active"}
+      unless on (namespace, autoscaler) autoscale_target_replicas == 0
     for: 15m
     labels:
       severity: warning
     annotations:
       summary: A metric of AutoScaler {{ $labels.namespace }}/{{ $labels.autoscaler }} is not valid.
       description: >-
-        The others may scale up; nothing is scaled down until all of them are valid again.
+        The other metrics can still scale the workload up, but it is not scaled down until all metrics are
+        valid again.
       runbook_url: RUNBOOK_URL#autoscalemetricsinvalid
 
   - alert: AutoscaleAtMaxReplicas
@@ -145,7 +149,7 @@ groups:
     annotations:
       summary: AutoScaler {{ $labels.namespace }}/{{ $labels.autoscaler }} would need {{ $value }} replicas, above its maxReplicas.
       description: >-
-        The service lacks capacity: its load exceeds what maxReplicas can handle.
+        The service is short of capacity, because its load exceeds what maxReplicas can handle.
       runbook_url: RUNBOOK_URL#autoscaleatmaxreplicas
 
   - alert: AutoscaleScaleForbidden
@@ -157,8 +161,8 @@ groups:
     annotations:
       summary: The operator in {{ $labels.namespace }} lacks a permission for {{ $value }} AutoScalers.
       description: >-
-        The API server denies the operator's requests for them (403); their replica counts
-        stay as they are. The condition AbleToScale names the denied request.
+        The API server rejects the operator's requests with 403, so these replica counts stay as they are. The
+        AbleToScale condition names the rejected request.
       runbook_url: RUNBOOK_URL#autoscalescaleforbidden
 
   - alert: AutoscaleScaleWritesFail
@@ -172,8 +176,8 @@ groups:
     annotations:
       summary: The operator in {{ $labels.namespace }} cannot write the replica counts of {{ $value }} AutoScalers ({{ $labels.reason }}).
       description: >-
-        The counts stay as they are, and the writes are retried. The condition AbleToScale has
-        the API server's error.
+        The counts stay as they are while the writes are retried. The AbleToScale condition quotes the API
+        server's error.
       runbook_url: RUNBOOK_URL#autoscalescalewritesfail
 
   - alert: AutoscaleContended
@@ -182,10 +186,10 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: Another writer sets the replica count of AutoScaler {{ $labels.namespace }}/{{ $labels.autoscaler }}, {{ $value }} times in a row.
+      summary: Another writer has changed the replica count of AutoScaler {{ $labels.namespace }}/{{ $labels.autoscaler }}, {{ $value }} times in a row.
       description: >-
-        The operator restores the count each time, after up to 15 seconds. The condition AbleToScale
-        names the field manager.
+        The operator restores the count each time, within 15 seconds. The AbleToScale condition names the
+        other writer's field manager.
       runbook_url: RUNBOOK_URL#autoscalecontended
 
   - alert: AutoscaleBindingOrphaned
@@ -196,10 +200,10 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: AutoScaler {{ $labels.namespace }}/{{ $labels.autoscaler }} has no Deployment.
+      summary: AutoScaler {{ $labels.namespace }}/{{ $labels.autoscaler }} has no workload to scale.
       description: >-
-        It claims the replica count of Deployment {{ $labels.deployment }}, which does not exist. The
-        ScaleBinding is Orphaned, and no other AutoScaler can claim that name.
+        Its target {{ $labels.deployment }} does not exist or cannot be read. The AutoScaler keeps its claim,
+        so no other AutoScaler can target that workload.
       runbook_url: RUNBOOK_URL#autoscalebindingorphaned
 
   - alert: AutoscaleBindingPending
@@ -211,10 +215,10 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: AutoScaler {{ $labels.namespace }}/{{ $labels.autoscaler }} does not own its Deployment's replica count.
+      summary: AutoScaler {{ $labels.namespace }}/{{ $labels.autoscaler }} does not own its workload's replica count.
       description: >-
-        Another AutoScaler, an HPA or another replica manager has it, or the claim cannot be confirmed.
-        This one recommends, and writes nothing.
+        Another AutoScaler, an HPA or another replica manager owns the count, or the claim cannot be
+        confirmed. This AutoScaler only makes recommendations.
       runbook_url: RUNBOOK_URL#autoscalebindingpending
 
   - alert: AutoscaleInvalidSpec
@@ -224,10 +228,10 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: '{{ $value }} AutoScalers of the operator in {{ $labels.namespace }} have a spec that cannot be used.'
+      summary: '{{ $value }} AutoScalers of the operator in {{ $labels.namespace }} have an invalid spec.'
       description: >-
-        They were stored while admission was off. They are not evaluated until their spec is corrected; the
-        condition Ready lists the wrong fields.
+        They were stored while admission was off, and are not evaluated until their spec is corrected. The
+        Ready condition lists the invalid fields.
       runbook_url: RUNBOOK_URL#autoscaleinvalidspec
 
   - alert: AutoscaleReadyLag
@@ -243,8 +247,8 @@ groups:
     annotations:
       summary: '{{ $value }} replicas of AutoScaler {{ $labels.namespace }}/{{ $labels.autoscaler }} are not Ready.'
       description: >-
-        The count was written, but the pods are not Ready: they wait for a node or an image, or do not
-        pass their readiness probe. A higher count does not help.
+        The count was set, but the pods are waiting for a node or an image, or are failing their readiness
+        probe. A higher count will not help.
       runbook_url: RUNBOOK_URL#autoscalereadylag
 
   - alert: AutoscaleShadowDiverges
@@ -259,8 +263,8 @@ groups:
     annotations:
       summary: The dry run {{ $labels.namespace }}/{{ $labels.autoscaler }} is {{ $value }} replicas away from the real count.
       description: >-
-        Its count has differed from the Deployment's for an hour. Find out which of the two is
-        right before it takes over.
+        Its count has differed from the workload's for an hour. Find out which count is right before the
+        AutoScaler takes over.
       runbook_url: RUNBOOK_URL#autoscaleshadowdiverges
 
 - name: autoscale-metrics
@@ -274,9 +278,9 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: '{{ $value | humanizePercentage }} of the queries to the endpoint {{ $labels.endpoint }} get no answer.'
+      summary: '{{ $value | humanizePercentage }} of the queries to the endpoint {{ $labels.endpoint }} are failing.'
       description: >-
-        AutoScalers that depend on it hold their counts as soon as their last samples are too old.
+        The AutoScalers that use this endpoint hold their counts once their last samples are too old.
       runbook_url: RUNBOOK_URL#autoscaleendpointerrors
 
   - alert: AutoscaleSamplesOld
@@ -291,8 +295,8 @@ groups:
     annotations:
       summary: '{{ $value | humanizePercentage }} of the samples of MetricProfile {{ $labels.profile }} are too old.'
       description: >-
-        The source of the metric is not scraped, its rules are late, or a clock is wrong. Such samples
-        can scale up only.
+        The metric's source is not being scraped, its recording rules are late, or a clock is wrong. Such
+        samples can only be used to scale up.
       runbook_url: RUNBOOK_URL#autoscalesamplesold
 
 - name: autoscale-admission
@@ -313,6 +317,6 @@ groups:
     annotations:
       summary: The API server cannot call the webhook {{ $labels.name }}.
       description: >-
-        Requests that create or change an AutoScaler or a MetricProfile fail, or pass unchecked where
-        webhook.failurePolicy is Ignore. Deployments, scales and HPAs do not depend on it.
+        Requests that create or change an AutoScaler or a MetricProfile fail, or are admitted unchecked if
+        webhook.failurePolicy is Ignore. Workloads and HPAs do not depend on the webhook.
       runbook_url: RUNBOOK_URL#autoscaleadmissionfailing

@@ -1,4 +1,4 @@
-{{- /* CEL expressions and other parts that the policies of guard.yaml share. */ -}}
+{{- /* CEL expressions and other parts that the policies of guard.yaml and _guard_workload.tpl share. */ -}}
 
 {{- /* The user is neither the operator nor a member of a break-glass group. */ -}}
 {{- define "autoscale-operator.guard.foreign" -}}
@@ -8,43 +8,46 @@ request.userInfo.username != "system:serviceaccount:{{ .Release.Namespace }}:{{ 
 {{- end }}
 {{- end -}}
 
-{{- /* The replica count changes. Anybody may scale to 0, which suspends the Deployment, and from 0. */ -}}
-{{- define "autoscale-operator.guard.changed" -}}
-{{ .new }} != {{ .old }} && {{ .old }} != 0 && {{ .new }} != 0
+{{- /* A ScaleGuard has an entry that starts with this expression. The cost of contains grows with the
+length of both strings, and would exceed the API server's limit for a long entry. */ -}}
+{{- define "autoscale-operator.guard.hasEntry" -}}
+params.spec.held.split({{ . }}, 2).size() == 2
 {{- end -}}
 
+{{- /* The workload with this key is held. */ -}}
 {{- define "autoscale-operator.guard.held" -}}
-params.spec.held.contains("/" + {{ . }} + "=")
+{{ include "autoscale-operator.guard.hasEntry" (printf `"/" + %s + "="` .) }}
 {{- end -}}
 
-{{- /* The object is the replica manager from which the holder of the Deployment took over. The cost of
-contains grows with the length of both strings, and would exceed the API server's limit. */ -}}
+{{- /* The object is the replica manager from which the holder of the workload took over. */ -}}
 {{- define "autoscale-operator.guard.isPredecessor" -}}
-params.spec.held.split("/" + {{ .deployment }} + "<{{ .resource }}:" + object.metadata.name + "/", 2).size() == 2
+{{ include "autoscale-operator.guard.hasEntry" (printf `"/" + %s + "<%s:" + object.metadata.name + "/"` .key .resource) }}
 {{- end -}}
 
-{{- /* The reference is to a Deployment of any version. "extensions" and the empty group are
-old names of apps. */ -}}
-{{- define "autoscale-operator.guard.deployment" -}}
-{{ . }}.kind == "Deployment" && {{ . }}.?apiVersion.orValue("").matches("^((apps|extensions)/.*|[^/]*)$")
+{{- /* The API group of a reference. */ -}}
+{{- define "autoscale-operator.guard.group" -}}
+{{ . }}.?apiVersion.orValue("").contains("/") ? {{ . }}.apiVersion.split("/", 2)[0] : ""
 {{- end -}}
 
-{{- /* The names of the Deployments in a list of targets. */ -}}
-{{- define "autoscale-operator.guard.names" -}}
+{{- /* The key of the workload that a reference names: "web" for a Deployment, and otherwise for example
+"StatefulSet.apps:web". Replica managers accept "extensions" and the empty group in place of apps. */ -}}
+{{- define "autoscale-operator.guard.key" -}}
+[{{ .group }}].map(group,
+group in ["", "apps", "extensions"] && {{ .ref }}.kind in ["Deployment", "StatefulSet", "ReplicaSet"] ?
+({{ .ref }}.kind == "Deployment" ? "" : {{ .ref }}.kind + ".apps:") :
+{{ .ref }}.kind + (group == "" ? "" : "." + group) + ":")[0] + {{ .ref }}.name
+{{- end -}}
+
+{{- /* The key of an HPA's target. */ -}}
+{{- define "autoscale-operator.guard.hpaKey" -}}
+{{- $ref := printf "%s.spec.scaleTargetRef" . -}}
+{{ include "autoscale-operator.guard.key" (dict "ref" $ref "group" (include "autoscale-operator.guard.group" $ref)) }}
+{{- end -}}
+
+{{- /* The keys of a registered manager's targets. */ -}}
+{{- define "autoscale-operator.guard.keys" -}}
 ({{ . }})
-.filter(t, t.kind == "Deployment" && t.?group.orValue(
-  t.?apiVersion.orValue("").contains("/") ? t.apiVersion.split("/", 2)[0] : "") in ["", "apps", "extensions"])
-.map(t, t.name)
-{{- end -}}
-
-{{- /* The entry of managedFields owns spec.replicas, and not through /scale. */ -}}
-{{- define "autoscale-operator.guard.owns" -}}
-!has({{ . }}.subresource) && "f:replicas" in {{ . }}.?fieldsV1[?"f:spec"].orValue({})
-{{- end -}}
-
-{{- /* What kubectl apply has applied last, as an optional text. */ -}}
-{{- define "autoscale-operator.guard.lastApplied" -}}
-{{ . }}.metadata.?annotations[?"kubectl.kubernetes.io/last-applied-configuration"]
+.map(t, {{ include "autoscale-operator.guard.key" (dict "ref" "t" "group" (printf "t.?group.orValue(%s)" (include "autoscale-operator.guard.group" "t"))) }})
 {{- end -}}
 
 {{- define "autoscale-operator.guard.labels" -}}
@@ -78,17 +81,26 @@ namespaceSelector:
 {{- end }}
 {{- end -}}
 
-{{- /* The variables holder and wayOut for the Deployment that the expression names. The index
-leaves out a holder that has the Deployment's name. */ -}}
+{{- /* The variables for messages about the workload whose key is the result of this expression. A
+ScaleGuard leaves out a holder whose name is the key. */ -}}
 {{- define "autoscale-operator.guard.variables" -}}
+- name: key
+  expression: >-
+    {{- nindent 4 . }}
+- name: workload
+  expression: >-
+    variables.key.contains(":") ?
+    variables.key.split(":")[0].split(".")[0] + " " + request.namespace + "/" + variables.key.split(":")[1] :
+    "Deployment " + request.namespace + "/" + variables.key
 - name: entry
-  expression: params.spec.held.split("/" + {{ . }} + "=", 2)[1].split("/", 2)[0]
+  expression: params.spec.held.split("/" + variables.key + "=", 2)[1].split("/", 2)[0]
 - name: holder
-  expression: 'variables.entry == "" ? {{ . }} : variables.entry'
+  expression: 'variables.entry == "" ? variables.key : variables.entry'
 - name: wayOut
   expression: >-
-    "pause it first: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com " +
-    variables.holder + " --type=merge -p '{\"spec\":{\"paused\":true,\"pausedUntil\":null}}'. If the operator is down, run: " +
+    "pause it first: kubectl autoscaler pause " + variables.holder + " -n " + request.namespace +
+    " (without the plugin: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com " +
+    variables.holder + " --type=merge -p '{\"spec\":{\"paused\":true,\"pausedUntil\":null}}'). If the operator is down, run: " +
     "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com --all"
 {{- end -}}
 
@@ -136,12 +148,12 @@ spec:
       {{- .targets | nindent 6 }}
   - name: returned
     expression: >-
-      variables.targets.filter(name, {{ include "autoscale-operator.guard.isPredecessor" (dict "deployment" "name" "resource" .entry) }})
+      variables.targets.filter(key, {{ include "autoscale-operator.guard.isPredecessor" (dict "key" "key" "resource" .entry) }})
   {{- include "autoscale-operator.guard.variables" "variables.returned[0]" | nindent 2 }}
   validations:
   - expression: variables.returned.size() == 0
     messageExpression: >-
-      "AutoScaler " + variables.holder + " took over Deployment " + request.namespace + "/" + variables.returned[0] +
+      "AutoScaler " + variables.holder + " took over " + variables.workload +
       " from this " + {{ toJson .kind }} + ", and stops scaling it now. Delete one of the two"
 ---
 {{ include "autoscale-operator.guard.binding" (dict "name" $name "mode" "Warn" "root" .root) }}

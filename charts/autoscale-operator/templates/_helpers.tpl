@@ -170,7 +170,7 @@ namespaceSelector:
 {{- /* The operator's own configuration. */ -}}
 {{- define "autoscale-operator.config" -}}
 {{- $config := include "autoscale-operator.configValues" . | fromJson }}
-{{- range $section := list "limits" "endpoints" "managers" "defaults" "claims" "rules" }}
+{{- range $section := list "limits" "targetKinds" "endpoints" "managers" "defaults" "claims" "rules" }}
 {{- $value := index $config $section }}
 {{- if or $value (eq $section "managers") }}
 {{ $section }}: {{- if $value }}{{ toYaml $value | nindent 2 }}{{ else }} []{{ end }}

@@ -26,6 +26,7 @@ them. A value that would do nothing, or with which no pod starts, is refused. */
 {{- end }}
 {{- include "autoscale-operator.refuseEndpoints" . }}
 {{- include "autoscale-operator.refuseManagers" . }}
+{{- include "autoscale-operator.refuseTargetKinds" . }}
 {{- end -}}
 
 {{- /* Each mode has values of its own. */ -}}
@@ -57,6 +58,28 @@ them. A value that would do nothing, or with which no pod starts, is refused. */
 {{- fail (printf "config.managers[%d] is %s, and so is config.managers[%s]: the operator does not start with one kind twice. Leave one of them; another version goes into its version" $i $kind (get $taken $kind)) }}
 {{- end }}
 {{- $_ := set $taken $kind (toString $i) }}
+{{- end }}
+{{- end -}}
+
+{{- define "autoscale-operator.refuseTargetKinds" -}}
+{{- $scalable := list "apps/v1 Deployment" "apps/v1 StatefulSet" "apps/v1 ReplicaSet" "v1 ReplicationController" }}
+{{- $taken := dict }}
+{{- range $i, $entry := .Values.config.targetKinds }}
+{{- $kind := include "autoscale-operator.targetKind" $entry | fromJson }}
+{{- $id := printf "%s %s" $entry.apiVersion $entry.kind }}
+{{- /* The group of a custom resource contains a dot. */}}
+{{- if and (not (contains "." $kind.group)) (not (has $id $scalable)) }}
+{{- fail (printf "config.targetKinds[%d]: %s is not a kind with a scale subresource. Check its apiVersion. The built-in kinds that have one are %s" $i $id (join ", " $scalable)) }}
+{{- end }}
+{{- if and $kind.builtin (or (ne $kind.resource (printf "%ss" (lower $kind.kind))) (ne (join "." $kind.path) "spec.replicas")) }}
+{{- fail (printf "config.targetKinds[%d]: the defaults of resource and replicasPath are the only correct values for a %s. Remove both" $i $kind.kind) }}
+{{- end }}
+{{- range list $kind.name (printf "%s.%s" $kind.kind $kind.group | trimSuffix ".") }}
+{{- if hasKey $taken . }}
+{{- fail (printf "config.targetKinds[%d] and config.targetKinds[%s] are both %s. List each kind once; the entry applies to all versions of the kind" $i (get $taken .) .) }}
+{{- end }}
+{{- $_ := set $taken . (toString $i) }}
+{{- end }}
 {{- end }}
 {{- end -}}
 

@@ -223,12 +223,14 @@ rules:
 - apiGroups: [autoscale.example.com]
   resources: [scalebindings/status]
   verbs: [update]
-- apiGroups: [apps]
-  resources: [deployments]
+{{- range include "autoscale-operator.targetKinds" . | fromJsonArray }}
+- apiGroups: [{{ toJson .group }}]
+  resources: [{{ toJson .resource }}]
   verbs: [get, list, watch]
-- apiGroups: [apps]
-  resources: [deployments/scale]
+- apiGroups: [{{ toJson .group }}]
+  resources: [{{ .resource }}/scale]
   verbs: [get, update]
+{{- end }}
 # Which pods are ready and what they request. A namespace is watched only while an AutoScaler needs it.
 - apiGroups: [""]
   resources: [pods]

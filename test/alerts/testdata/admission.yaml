@@ -17,7 +17,7 @@ tests:
     - exp_labels: {name: autoscalers.autoscale.example.com, severity: critical}
       exp_annotations:
         summary: The API server cannot call the webhook autoscalers.autoscale.example.com.
-        description: Requests that create or change an AutoScaler or a MetricProfile fail, or pass unchecked where webhook.failurePolicy is Ignore. Deployments, scales and HPAs do not depend on it.
+        description: Requests that create or change an AutoScaler or a MetricProfile fail, or are admitted unchecked if webhook.failurePolicy is Ignore. Workloads and HPAs do not depend on the webhook.
         runbook_url: RUNBOOK_URL#autoscaleadmissionfailing
 - name: nobody calls it any more, and it stays so
   input_series:
@@ -38,7 +38,7 @@ tests:
     - exp_labels: {name: defaults.autoscalers.autoscale.example.com, severity: critical}
       exp_annotations:
         summary: The API server cannot call the webhook defaults.autoscalers.autoscale.example.com.
-        description: Requests that create or change an AutoScaler or a MetricProfile fail, or pass unchecked where webhook.failurePolicy is Ignore. Deployments, scales and HPAs do not depend on it.
+        description: Requests that create or change an AutoScaler or a MetricProfile fail, or are admitted unchecked if webhook.failurePolicy is Ignore. Workloads and HPAs do not depend on the webhook.
         runbook_url: RUNBOOK_URL#autoscaleadmissionfailing
 - name: it refuses what is wrong
   input_series:

@@ -17,8 +17,8 @@ tests:
     exp_alerts:
     - exp_labels: {endpoint: main, severity: warning}
       exp_annotations:
-        summary: "20% of the queries to the endpoint main get no answer."
-        description: AutoScalers that depend on it hold their counts as soon as their last samples are too old.
+        summary: "20% of the queries to the endpoint main are failing."
+        description: The AutoScalers that use this endpoint hold their counts once their last samples are too old.
         runbook_url: RUNBOOK_URL#autoscaleendpointerrors
 - name: an endpoint refuses one query that is wrong
   input_series:
@@ -58,7 +58,7 @@ tests:
     - exp_labels: {profile: total, severity: warning}
       exp_annotations:
         summary: "50% of the samples of MetricProfile total are too old."
-        description: The source of the metric is not scraped, its rules are late, or a clock is wrong. Such samples can scale up only.
+        description: The metric's source is not being scraped, its recording rules are late, or a clock is wrong. Such samples can only be used to scale up.
         runbook_url: RUNBOOK_URL#autoscalesamplesold
 - name: samples are not valid for other reasons
   input_series:

@@ -15,8 +15,8 @@ tests:
     exp_alerts:
     - exp_labels: {severity: critical}
       exp_annotations:
-        summary: No replica of the autoscale-operator is scraped.
-        description: Either none runs or Prometheus does not reach them. Without an operator every replica count stays as it is, and no AutoScaler can be created or changed.
+        summary: No replica of the autoscale-operator is being scraped.
+        description: Either no replica is running or Prometheus cannot reach any. While the operator is down, replica counts stay as they are, and AutoScalers cannot be created or changed.
         runbook_url: RUNBOOK_URL#autoscaleoperatordown
 - name: one of two installs is gone
   input_series:
@@ -33,8 +33,8 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: ops-a, job: autoscale-operator, service: autoscale-operator-metrics, severity: critical}
       exp_annotations:
-        summary: No replica of the autoscale-operator in ops-a is scraped.
-        description: Either none runs or Prometheus does not reach them. Without an operator every replica count stays as it is, and no AutoScaler can be created or changed.
+        summary: No replica of the autoscale-operator in ops-a is being scraped.
+        description: Either no replica is running or Prometheus cannot reach any. While the operator is down, replica counts stay as they are, and AutoScalers cannot be created or changed.
         runbook_url: RUNBOOK_URL#autoscaleoperatordown
 - name: one of two replicas is gone
   input_series:
@@ -64,8 +64,8 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: ops, job: autoscale-operator, service: autoscale-operator-metrics, severity: critical}
       exp_annotations:
-        summary: No replica of the operator in ops leads.
-        description: Replicas run, but none of them holds the lease, so nothing is scaled. Admission and the guard still work.
+        summary: No replica of the operator in ops is the leader.
+        description: The replicas are running, but none of them holds the lease, so nothing is being scaled. Admission and the guard still work.
         runbook_url: RUNBOOK_URL#autoscalenoleader
 - name: the leader changes
   input_series:
@@ -95,8 +95,8 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: ops, job: autoscale-operator, service: autoscale-operator-metrics, severity: critical}
       exp_annotations:
-        summary: "2 replicas of the operator in ops lead at the same time."
-        description: They scale the same Deployments from separate state. Each write is still checked by the API server against the count that was decided on.
+        summary: "2 replicas of the operator in ops are leaders at the same time."
+        description: They scale the same workloads independently, so replica counts may go up and down. Each write is still checked against the count that its decision was based on.
         runbook_url: RUNBOOK_URL#autoscaleseveralleaders
 - name: two installs have a leader each
   input_series:
@@ -128,7 +128,7 @@ tests:
     - exp_labels: {namespace: ops, job: autoscale-operator, service: autoscale-operator-metrics, controller: autoscaler, severity: warning}
       exp_annotations:
         summary: "20% of the reconciles of autoscaler by the operator in ops fail."
-        description: They are retried with backoff. The leader's log has the objects and errors.
+        description: Failed reconciles are retried with backoff. The leader's log names the objects and the errors.
         runbook_url: RUNBOOK_URL#autoscalereconcileerrors
 - name: one in twenty fails
   input_series:
@@ -174,7 +174,7 @@ tests:
     - exp_labels: {namespace: ops, job: autoscale-operator, service: autoscale-operator-metrics, severity: warning}
       exp_annotations:
         summary: Decisions of the operator in ops come 4.75s after their samples.
-        description: This is the 99th percentile of the time from a sample to its decision. The target is 2 s; scale-ups are late by this much.
+        description: This is the 99th percentile of the time from a sample to its decision, which should stay below 2 seconds. Scale-ups are delayed by the same amount.
         runbook_url: RUNBOOK_URL#autoscaledecisionlaghigh
 - name: all decisions take less than 2 seconds
   input_series:
@@ -206,7 +206,7 @@ tests:
     - exp_labels: {namespace: ops, pod: a, instance: 10.0.0.1:8443, severity: warning}
       exp_annotations:
         summary: The serving certificate of 10.0.0.1:8443 in ops expires in 6d 23h 40m 0s.
-        description: It should have been renewed by now. Once it has expired the replica is not ready, and where no replica is, no AutoScaler and no MetricProfile can be created or changed.
+        description: The certificate should have been renewed by now. When it expires, the replica becomes unready. If no replica is ready, AutoScalers and MetricProfiles cannot be created or changed.
         runbook_url: RUNBOOK_URL#autoscalecertificateexpiring
 - name: a certificate is renewed in time
   input_series:

@@ -20,11 +20,38 @@ tests:
     - exp_labels: {namespace: shop, autoscaler: web, severity: critical}
       exp_annotations:
         summary: AutoScaler shop/web has no usable metric.
-        description: The replica count is held, or raised to spec.fallback.floorReplicas where there is one, whatever the load is.
+        description: The replica count no longer follows the load. It stays as it is, or is raised to spec.fallback.floorReplicas if that is set.
         runbook_url: RUNBOOK_URL#autoscalenousablemetric
   - eval_time: 30m
     alertname: AutoscaleMetricsInvalid
     exp_alerts: []
+- name: an idle workload has no pods to report metrics, until an outage wakes it
+  input_series:
+  - series: 'autoscale_autoscaler_info{namespace="shop", autoscaler="web", deployment="web", mode="Active", pod="a"}'
+    values: '1x90'
+  - series: 'autoscale_condition{namespace="shop", autoscaler="web", type="Bound", pod="a"}'
+    values: '1x90'
+  - series: 'autoscale_condition{namespace="shop", autoscaler="web", type="MetricsAvailable", pod="a"}'
+    values: '0x90'
+  - series: 'autoscale_recommended_replicas{namespace="shop", autoscaler="web", pod="a"}'
+    values: '0x40 stale'
+  - series: 'autoscale_max_replicas{namespace="shop", autoscaler="web", pod="a"}'
+    values: '10x90'
+  - series: 'autoscale_target_replicas{namespace="shop", autoscaler="web", pod="a"}'
+    values: '0x60 1x30'
+  - series: 'autoscale_ready_replicas{namespace="shop", autoscaler="web", pod="a"}'
+    values: '0x61 1x29'
+  promql_expr_test:
+  - expr: ALERTS{autoscaler="web"}
+    eval_time: 39m
+    exp_samples: []
+  - expr: ALERTS{autoscaler="web"}
+    eval_time: 59m
+    exp_samples: []
+  - expr: count by (alertname) (ALERTS{autoscaler="web", alertstate="firing"})
+    eval_time: 75m
+    exp_samples:
+    - {labels: '{alertname="AutoscaleNoUsableMetric"}', value: 1}
 - name: one of its metrics is not valid
   input_series:
   - series: 'autoscale_autoscaler_info{namespace="shop", autoscaler="web", deployment="web", mode="Active", pod="a"}'
@@ -43,7 +70,7 @@ tests:
     - exp_labels: {namespace: shop, autoscaler: web, severity: warning}
       exp_annotations:
         summary: A metric of AutoScaler shop/web is not valid.
-        description: The others may scale up; nothing is scaled down until all of them are valid again.
+        description: The other metrics can still scale the workload up, but it is not scaled down until all metrics are valid again.
         runbook_url: RUNBOOK_URL#autoscalemetricsinvalid
   - eval_time: 30m
     alertname: AutoscaleNoUsableMetric
@@ -69,7 +96,7 @@ tests:
     - exp_labels: {namespace: shop, autoscaler: web, severity: warning}
       exp_annotations:
         summary: A metric of AutoScaler shop/web is not valid.
-        description: The others may scale up; nothing is scaled down until all of them are valid again.
+        description: The other metrics can still scale the workload up, but it is not scaled down until all metrics are valid again.
         runbook_url: RUNBOOK_URL#autoscalemetricsinvalid
 - name: the metrics of a dry run are not valid
   input_series:
@@ -112,7 +139,7 @@ tests:
     - exp_labels: {namespace: shop, autoscaler: web, severity: warning}
       exp_annotations:
         summary: AutoScaler shop/web would need 100 replicas, above its maxReplicas.
-        description: "The service lacks capacity: its load exceeds what maxReplicas can handle."
+        description: "The service is short of capacity, because its load exceeds what maxReplicas can handle."
         runbook_url: RUNBOOK_URL#autoscaleatmaxreplicas
 - name: the demand is just met by maxReplicas
   input_series:
@@ -152,7 +179,7 @@ tests:
     - exp_labels: {namespace: ops, job: autoscale-operator, service: autoscale-operator-metrics, severity: critical}
       exp_annotations:
         summary: The operator in ops lacks a permission for 3 AutoScalers.
-        description: The API server denies the operator's requests for them (403); their replica counts stay as they are. The condition AbleToScale names the denied request.
+        description: The API server rejects the operator's requests with 403, so these replica counts stay as they are. The AbleToScale condition names the rejected request.
         runbook_url: RUNBOOK_URL#autoscalescaleforbidden
 - name: AutoScalers are paused or contended
   input_series:
@@ -181,7 +208,7 @@ tests:
     - exp_labels: {namespace: ops, job: autoscale-operator, service: autoscale-operator-metrics, reason: ScaleFailed, severity: warning}
       exp_annotations:
         summary: The operator in ops cannot write the replica counts of 2 AutoScalers (ScaleFailed).
-        description: The counts stay as they are, and the writes are retried. The condition AbleToScale has the API server's error.
+        description: The counts stay as they are while the writes are retried. The AbleToScale condition quotes the API server's error.
         runbook_url: RUNBOOK_URL#autoscalescalewritesfail
 - name: a race is lost now and then
   input_series:
@@ -204,8 +231,8 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: shop, autoscaler: web, severity: warning}
       exp_annotations:
-        summary: Another writer sets the replica count of AutoScaler shop/web, 3 times in a row.
-        description: The operator restores the count each time, after up to 15 seconds. The condition AbleToScale names the field manager.
+        summary: Another writer has changed the replica count of AutoScaler shop/web, 3 times in a row.
+        description: The operator restores the count each time, within 15 seconds. The AbleToScale condition names the other writer's field manager.
         runbook_url: RUNBOOK_URL#autoscalecontended
 - name: there is no Deployment
   input_series:
@@ -220,8 +247,8 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: shop, autoscaler: web, deployment: web, severity: warning}
       exp_annotations:
-        summary: AutoScaler shop/web has no Deployment.
-        description: It claims the replica count of Deployment web, which does not exist. The ScaleBinding is Orphaned, and no other AutoScaler can claim that name.
+        summary: AutoScaler shop/web has no workload to scale.
+        description: Its target web does not exist or cannot be read. The AutoScaler keeps its claim, so no other AutoScaler can target that workload.
         runbook_url: RUNBOOK_URL#autoscalebindingorphaned
   - eval_time: 30m
     alertname: AutoscaleBindingPending
@@ -261,8 +288,8 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: shop, autoscaler: web, severity: warning}
       exp_annotations:
-        summary: AutoScaler shop/web does not own its Deployment's replica count.
-        description: Another AutoScaler, an HPA or another replica manager has it, or the claim cannot be confirmed. This one recommends, and writes nothing.
+        summary: AutoScaler shop/web does not own its workload's replica count.
+        description: Another AutoScaler, an HPA or another replica manager owns the count, or the claim cannot be confirmed. This AutoScaler only makes recommendations.
         runbook_url: RUNBOOK_URL#autoscalebindingpending
 - name: the claim is held
   input_series:
@@ -301,8 +328,8 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: ops, job: autoscale-operator, service: autoscale-operator-metrics, severity: warning}
       exp_annotations:
-        summary: "1 AutoScalers of the operator in ops have a spec that cannot be used."
-        description: They were stored while admission was off. They are not evaluated until their spec is corrected; the condition Ready lists the wrong fields.
+        summary: "1 AutoScalers of the operator in ops have an invalid spec."
+        description: They were stored while admission was off, and are not evaluated until their spec is corrected. The Ready condition lists the invalid fields.
         runbook_url: RUNBOOK_URL#autoscaleinvalidspec
 - name: no spec is invalid, and some AutoScalers have no metric
   input_series:
@@ -330,7 +357,7 @@ tests:
     - exp_labels: {namespace: shop, autoscaler: web, severity: warning}
       exp_annotations:
         summary: "3 replicas of AutoScaler shop/web are not Ready."
-        description: "The count was written, but the pods are not Ready: they wait for a node or an image, or do not pass their readiness probe. A higher count does not help."
+        description: "The count was set, but the pods are waiting for a node or an image, or are failing their readiness probe. A higher count will not help."
         runbook_url: RUNBOOK_URL#autoscalereadylag
 - name: they take ten minutes
   input_series:
@@ -362,7 +389,7 @@ tests:
     - exp_labels: {namespace: shop, autoscaler: web, severity: info}
       exp_annotations:
         summary: The dry run shop/web is 6 replicas away from the real count.
-        description: Its count has differed from the Deployment's for an hour. Find out which of the two is right before it takes over.
+        description: Its count has differed from the workload's for an hour. Find out which count is right before the AutoScaler takes over.
         runbook_url: RUNBOOK_URL#autoscaleshadowdiverges
 - name: a dry run is three of a hundred away
   input_series:

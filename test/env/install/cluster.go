@@ -40,9 +40,34 @@ func ApplyPolicies(ctx context.Context, admin *rest.Config, policies []*unstruct
 	return applyAll(ctx, c, policies)
 }
 
+// ApplyCRDs applies CRDs with admin's rights, and returns when the API server serves them.
+func ApplyCRDs(ctx context.Context, admin *rest.Config, crds []*apiextensionsv1.CustomResourceDefinition) error {
+	c, err := client.New(admin, client.Options{})
+	if err != nil {
+		return err
+	}
+	var objects []*unstructured.Unstructured
+	for _, crd := range crds {
+		fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(crd)
+		if err != nil {
+			return err
+		}
+		delete(fields, "status")
+		objects = append(objects, &unstructured.Unstructured{Object: fields})
+	}
+	return applyAndServe(ctx, c, objects)
+}
+
 // applyAll applies objects in their order, and waits until the API server serves the CRDs
 // and enforces the policies among them.
 func applyAll(ctx context.Context, c client.Client, objects []*unstructured.Unstructured) error {
+	if err := applyAndServe(ctx, c, objects); err != nil {
+		return err
+	}
+	return waitEnforced(ctx, c)
+}
+
+func applyAndServe(ctx context.Context, c client.Client, objects []*unstructured.Unstructured) error {
 	if err := applyEach(ctx, c, objects); err != nil {
 		return err
 	}
@@ -53,7 +78,7 @@ func applyAll(ctx context.Context, c client.Client, objects []*unstructured.Unst
 			}
 		}
 	}
-	return waitEnforced(ctx, c)
+	return nil
 }
 
 func applyEach(ctx context.Context, c client.Client, objects []*unstructured.Unstructured) error {

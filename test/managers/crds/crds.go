@@ -30,6 +30,12 @@ func WatermarkPodAutoscaler() (*apiextensionsv1.CustomResourceDefinition, error)
 	return decode(watermarkPodAutoscaler)
 }
 
+//go:embed cache.yaml
+var cache []byte
+
+// Cache returns a CRD with a scale subresource whose count is at .spec.size.
+func Cache() (*apiextensionsv1.CustomResourceDefinition, error) { return decode(cache) }
+
 // Application returns the Argo CD CRD.
 func Application() (*apiextensionsv1.CustomResourceDefinition, error) { return decode(application) }
 
@@ -40,6 +46,18 @@ func HelmRelease() (*apiextensionsv1.CustomResourceDefinition, error) { return d
 func ScaledObject(ctx context.Context) (*apiextensionsv1.CustomResourceDefinition, error) {
 	return first(read(ctx, "github.com/kedacore/keda/v2@v2.21.0", "h1:R6z2HZvstK4RLUMxroNACzBj74xGxt3kG59b5Xc+Xps=",
 		"config/crd/bases/keda.sh_scaledobjects.yaml"))
+}
+
+// Rollout returns the Argo Rollouts CRD.
+func Rollout(ctx context.Context) (*apiextensionsv1.CustomResourceDefinition, error) {
+	return first(read(ctx, "github.com/argoproj/argo-rollouts@v1.9.0", "h1:bXgBpwCByXyAUcgBnyP0fxkSW2CEot78InTFjFlag5g=",
+		"manifests/crds/rollout-crd.yaml"))
+}
+
+// DatadogPodAutoscaler returns the Datadog CRD.
+func DatadogPodAutoscaler(ctx context.Context) (*apiextensionsv1.CustomResourceDefinition, error) {
+	return first(read(ctx, "github.com/DataDog/datadog-operator@v1.31.0", "h1:y6aSnI/XCYPx0INJ3swYgv06s32y833Bj79shePpzOc=",
+		"config/crd/bases/v1/datadoghq.com_datadogpodautoscalers.yaml"))
 }
 
 // Kustomization returns the Flux CRD.

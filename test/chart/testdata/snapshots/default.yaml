@@ -52,6 +52,21 @@ data:
         targets: 'object.spec.?dryRun.orValue(false) ? [] : [{"apiVersion": object.spec.scaleTargetRef.?apiVersion.orValue(""),
           "kind": object.spec.scaleTargetRef.kind, "name": object.spec.scaleTargetRef.name}]'
         version: v1alpha1
+      - group: datadoghq.com
+        kind: DatadogPodAutoscaler
+        resource: datadogpodautoscalers
+        targets: 'object.spec.?applyPolicy.?mode.orValue("") == "Preview" || object.spec.?applyPolicy.?scaleUp.?strategy.orValue("")
+          == "Disabled" && object.spec.?applyPolicy.?scaleDown.?strategy.orValue("") ==
+          "Disabled" ? [] : [{"apiVersion": object.spec.targetRef.?apiVersion.orValue(""),
+          "kind": object.spec.targetRef.kind, "name": object.spec.targetRef.name}]'
+        version: v1alpha2
+      - group: argoproj.io
+        kind: Rollout
+        resource: rollouts
+        targets: 'object.spec.?workloadRef.?scaleDown.orValue("") in ["onsuccess", "progressively"]
+          ? [{"apiVersion": object.spec.workloadRef.?apiVersion.orValue(""), "kind": object.spec.workloadRef.kind,
+          "name": object.spec.workloadRef.name}] : []'
+        version: v1alpha1
     claims:
       requirePermission: false
 kind: ConfigMap
@@ -218,6 +233,22 @@ rules:
   - datadoghq.com
   resources:
   - watermarkpodautoscalers
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - datadoghq.com
+  resources:
+  - datadogpodautoscalers
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - argoproj.io
+  resources:
+  - rollouts
   verbs:
   - get
   - list
@@ -438,7 +469,7 @@ spec:
   template:
     metadata:
       annotations:
-        checksum/config: c954a1962b815f662f46986a2302cac6b1f01ca9c4a7db3da30c9fe0216dc800
+        checksum/config: 1ba9121f8f3da518024a9d5454a61580f4da725bb23c09f8654729ba47f87e59
         kubectl.kubernetes.io/default-container: manager
       labels:
         app.kubernetes.io/instance: autoscale-operator
@@ -827,12 +858,12 @@ metadata:
 spec:
   failurePolicy: Ignore
   matchConditions:
-  - expression: object.?spec.?replicas.orValue(1) != oldObject.?spec.?replicas.orValue(1)
-      && oldObject.?spec.?replicas.orValue(1) != 0 && object.?spec.?replicas.orValue(1)
-      != 0 && !has(object.metadata.deletionTimestamp) && request.userInfo.username
-      != "system:serviceaccount:autoscale-operator-system:autoscale-operator" && !request.userInfo.?groups.orValue([]).exists(g,
-      g in ["autoscale.example.com:break-glass"]) && params.spec.held.contains("/"
-      + request.name + "=")
+  - expression: 'object.?spec.?replicas.orValue(1) != oldObject.?spec.?replicas.orValue(1)
+      && object.?spec.?replicas.orValue(1) != 0 && !has(object.metadata.deletionTimestamp)
+      && request.userInfo.username != "system:serviceaccount:autoscale-operator-system:autoscale-operator"
+      && !request.userInfo.?groups.orValue([]).exists(g, g in ["autoscale.example.com:break-glass"])
+      && params.spec.held.split("/" + request.name + (oldObject.?spec.?replicas.orValue(1)
+      == 0 ? "@idle/" : "="), 2).size() == 2'
     name: foreign-change-of-a-held-count
   matchConstraints:
     matchPolicy: Equivalent
@@ -941,7 +972,7 @@ spec:
       && oldObject.?spec.?replicas.orValue(0) != 0 && object.?spec.?replicas.orValue(0)
       != 0 && request.userInfo.username != "system:serviceaccount:autoscale-operator-system:autoscale-operator"
       && !request.userInfo.?groups.orValue([]).exists(g, g in ["autoscale.example.com:break-glass"])
-      && params.spec.held.contains("/" + request.name + "=")
+      && params.spec.held.split("/" + request.name + "=", 2).size() == 2
     name: foreign-change-of-a-held-count
   matchConstraints:
     matchPolicy: Equivalent
@@ -960,19 +991,26 @@ spec:
   validations:
   - expression: "false"
     messageExpression: '"AutoScaler " + variables.holder + " holds the replica count
-      of Deployment " + request.namespace + "/" + request.name + ". To scale by hand,
-      " + variables.wayOut'
+      of " + variables.workload + ". To scale by hand, " + variables.wayOut'
     reason: Forbidden
   variables:
-  - expression: params.spec.held.split("/" + request.name + "=", 2)[1].split("/",
+  - expression: request.name
+    name: key
+  - expression: 'variables.key.contains(":") ? variables.key.split(":")[0].split(".")[0]
+      + " " + request.namespace + "/" + variables.key.split(":")[1] : "Deployment
+      " + request.namespace + "/" + variables.key'
+    name: workload
+  - expression: params.spec.held.split("/" + variables.key + "=", 2)[1].split("/",
       2)[0]
     name: entry
-  - expression: 'variables.entry == "" ? request.name : variables.entry'
+  - expression: 'variables.entry == "" ? variables.key : variables.entry'
     name: holder
-  - expression: '"pause it first: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
-      " + variables.holder + " --type=merge -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''.
-      If the operator is down, run: " + "kubectl -n " + request.namespace + " delete
-      scaleguards.autoscale.example.com --all"'
+  - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
+      " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
+      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      --all"'
     name: wayOut
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -990,12 +1028,15 @@ spec:
   failurePolicy: Ignore
   matchConditions:
   - expression: |-
-      !has(object.metadata.deletionTimestamp) && request.userInfo.username != "system:serviceaccount:autoscale-operator-system:autoscale-operator" && !request.userInfo.?groups.orValue([]).exists(g, g in ["autoscale.example.com:break-glass"]) && (object.?spec.?replicas.orValue(1) != oldObject.?spec.?replicas.orValue(1) ? object.?spec.?replicas.orValue(1) != oldObject.?spec.?replicas.orValue(1) && oldObject.?spec.?replicas.orValue(1) != 0 && object.?spec.?replicas.orValue(1) != 0 : object.metadata.?managedFields.orValue([]).exists(m,
+      !has(object.metadata.deletionTimestamp) && request.userInfo.username != "system:serviceaccount:autoscale-operator-system:autoscale-operator" && !request.userInfo.?groups.orValue([]).exists(g, g in ["autoscale.example.com:break-glass"]) && (object.?spec.?replicas.orValue(1) != oldObject.?spec.?replicas.orValue(1) ? object.?spec.?replicas.orValue(1) != oldObject.?spec.?replicas.orValue(1) && object.?spec.?replicas.orValue(1) != 0 : object.metadata.?managedFields.orValue([]).exists(m,
         !has(m.subresource) && "f:replicas" in m.?fieldsV1[?"f:spec"].orValue({}) &&
-        (m.operation == "Apply" && m.manager == request.options.?fieldManager.orValue("") ||
-        !oldObject.metadata.?managedFields.orValue([]).exists(o,
-          o.manager == m.manager && o.operation == m.operation && !has(o.subresource) && "f:replicas" in o.?fieldsV1[?"f:spec"].orValue({})))) ||
-      request.options.?fieldManager.orValue("") == "kubectl-client-side-apply" && object.metadata.?annotations[?"kubectl.kubernetes.io/last-applied-configuration"].orValue("").contains("\"replicas\":") && !object.metadata.?annotations[?"kubectl.kubernetes.io/last-applied-configuration"].orValue("").contains("\"replicas\":" + string(object.?spec.?replicas.orValue(1)) + ",")) && params.spec.held.contains("/" + request.name + "=")
+        (m.manager == request.options.?fieldManager.orValue("") &&
+        (m.operation == "Apply" || m.manager == "kubectl-client-side-apply" &&
+        object.metadata.?annotations[?"kubectl.kubernetes.io/last-applied-configuration"].orValue("").contains("\"replicas\":") &&
+        ![",", "}"].exists(end, object.metadata.?annotations[?"kubectl.kubernetes.io/last-applied-configuration"].orValue("").contains("\"replicas\":" + string(object.?spec.?replicas.orValue(1)) + end))) ||
+        ![m].exists(owner, oldObject.metadata.?managedFields.orValue([]).exists(m,
+          m.manager == owner.manager && m.operation == owner.operation && !has(m.subresource) && "f:replicas" in m.?fieldsV1[?"f:spec"].orValue({})))))) &&
+      params.spec.held.split("/" + request.name + (oldObject.?spec.?replicas.orValue(1) == 0 ? "@idle/" : "="), 2).size() == 2
     name: another-count-was-asked-for
   matchConstraints:
     matchPolicy: Equivalent
@@ -1014,24 +1055,37 @@ spec:
   validations:
   - expression: "false"
     messageExpression: '"AutoScaler " + variables.holder + " holds the replica count
-      of Deployment " + request.namespace + "/" + request.name + (object.?spec.?replicas.orValue(1)
-      == oldObject.?spec.?replicas.orValue(1) ? ": it stays at " + string(object.?spec.?replicas.orValue(1))
-      + ", and the rest was applied" : ", which is " + string(oldObject.?spec.?replicas.orValue(1))
-      + " and would become " + string(object.?spec.?replicas.orValue(1))) + ". Leave
-      replicas out of what you apply. To switch autoscaling off, delete the AutoScaler
-      and apply again. To scale by hand, " + variables.wayOut'
+      of " + variables.workload + (object.?spec.?replicas.orValue(1) == oldObject.?spec.?replicas.orValue(1)
+      ? ": it stays " + (oldObject.?spec.?replicas.orValue(1) == 0 ? "" : "at ") +
+      variables.stored + ", and the rest was applied" : ", which is " + variables.stored
+      + " and would " + (object.?spec.?replicas.orValue(1) == -1 ? "be removed" :
+      "become " + string(object.?spec.?replicas.orValue(1)))) + ". Leave replicas
+      out of what you apply. To switch autoscaling off, delete the AutoScaler and
+      apply again. " + (oldObject.?spec.?replicas.orValue(1) == 0 ? "To wake it by
+      hand, run: kubectl -n " + request.namespace + " scale deployments.apps/" + request.name
+      + " --replicas=1" : "To scale by hand, " + variables.wayOut)'
     reason: Forbidden
   variables:
-  - expression: params.spec.held.split("/" + request.name + "=", 2)[1].split("/",
+  - expression: request.name
+    name: key
+  - expression: 'variables.key.contains(":") ? variables.key.split(":")[0].split(".")[0]
+      + " " + request.namespace + "/" + variables.key.split(":")[1] : "Deployment
+      " + request.namespace + "/" + variables.key'
+    name: workload
+  - expression: params.spec.held.split("/" + variables.key + "=", 2)[1].split("/",
       2)[0]
     name: entry
-  - expression: 'variables.entry == "" ? request.name : variables.entry'
+  - expression: 'variables.entry == "" ? variables.key : variables.entry'
     name: holder
-  - expression: '"pause it first: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
-      " + variables.holder + " --type=merge -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''.
-      If the operator is down, run: " + "kubectl -n " + request.namespace + " delete
-      scaleguards.autoscale.example.com --all"'
+  - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
+      " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
+      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      --all"'
     name: wayOut
+  - expression: 'oldObject.?spec.?replicas.orValue(1) == 0 ? "idle at 0" : string(oldObject.?spec.?replicas.orValue(1))'
+    name: stored
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -1047,14 +1101,27 @@ metadata:
 spec:
   failurePolicy: Ignore
   matchConditions:
-  - expression: object.spec.scaleTargetRef.kind == "Deployment" && object.spec.scaleTargetRef.?apiVersion.orValue("").matches("^((apps|extensions)/.*|[^/]*)$")
-      && (request.operation == "CREATE" || !(oldObject.spec.scaleTargetRef.name ==
-      object.spec.scaleTargetRef.name && oldObject.spec.scaleTargetRef.kind == "Deployment"
-      && oldObject.spec.scaleTargetRef.?apiVersion.orValue("").matches("^((apps|extensions)/.*|[^/]*)$")))
+  - expression: '(request.operation == "CREATE" || [oldObject.spec.scaleTargetRef.?apiVersion.orValue("").contains("/")
+      ? oldObject.spec.scaleTargetRef.apiVersion.split("/", 2)[0] : ""].map(group,
+      group in ["", "apps", "extensions"] && oldObject.spec.scaleTargetRef.kind in
+      ["Deployment", "StatefulSet", "ReplicaSet"] ? (oldObject.spec.scaleTargetRef.kind
+      == "Deployment" ? "" : oldObject.spec.scaleTargetRef.kind + ".apps:") : oldObject.spec.scaleTargetRef.kind
+      + (group == "" ? "" : "." + group) + ":")[0] + oldObject.spec.scaleTargetRef.name
+      != [object.spec.scaleTargetRef.?apiVersion.orValue("").contains("/") ? object.spec.scaleTargetRef.apiVersion.split("/",
+      2)[0] : ""].map(group, group in ["", "apps", "extensions"] && object.spec.scaleTargetRef.kind
+      in ["Deployment", "StatefulSet", "ReplicaSet"] ? (object.spec.scaleTargetRef.kind
+      == "Deployment" ? "" : object.spec.scaleTargetRef.kind + ".apps:") : object.spec.scaleTargetRef.kind
+      + (group == "" ? "" : "." + group) + ":")[0] + object.spec.scaleTargetRef.name)
       && request.userInfo.username != "system:serviceaccount:autoscale-operator-system:autoscale-operator"
       && !request.userInfo.?groups.orValue([]).exists(g, g in ["autoscale.example.com:break-glass"])
-      && params.spec.held.contains("/" + object.spec.scaleTargetRef.name + "=")
-    name: new-for-a-held-deployment
+      && params.spec.held.split("/" + [object.spec.scaleTargetRef.?apiVersion.orValue("").contains("/")
+      ? object.spec.scaleTargetRef.apiVersion.split("/", 2)[0] : ""].map(group, group
+      in ["", "apps", "extensions"] && object.spec.scaleTargetRef.kind in ["Deployment",
+      "StatefulSet", "ReplicaSet"] ? (object.spec.scaleTargetRef.kind == "Deployment"
+      ? "" : object.spec.scaleTargetRef.kind + ".apps:") : object.spec.scaleTargetRef.kind
+      + (group == "" ? "" : "." + group) + ":")[0] + object.spec.scaleTargetRef.name
+      + "=", 2).size() == 2'
+    name: new-for-a-held-workload
   matchConstraints:
     matchPolicy: Equivalent
     resourceRules:
@@ -1072,23 +1139,36 @@ spec:
     apiVersion: autoscale.example.com/v1alpha1
     kind: ScaleGuard
   validations:
-  - expression: params.spec.held.split("/" + object.spec.scaleTargetRef.name + "<hpa:"
-      + object.metadata.name + "/", 2).size() == 2
+  - expression: params.spec.held.split("/" + variables.key + "<hpa:" + object.metadata.name
+      + "/", 2).size() == 2
     messageExpression: '"spec.scaleTargetRef: AutoScaler " + variables.holder + "
-      holds the replica count of Deployment " + request.namespace + "/" + object.spec.scaleTargetRef.name
-      + ". Two autoscalers of one Deployment would work against each other; to hand
-      it over, delete that AutoScaler, or " + variables.wayOut'
+      holds the replica count of " + variables.workload + ". Two autoscalers of one
+      workload would work against each other. To hand it over, delete that AutoScaler,
+      or " + variables.wayOut'
     reason: Forbidden
   variables:
-  - expression: params.spec.held.split("/" + object.spec.scaleTargetRef.name + "=",
-      2)[1].split("/", 2)[0]
+  - expression: '[object.spec.scaleTargetRef.?apiVersion.orValue("").contains("/")
+      ? object.spec.scaleTargetRef.apiVersion.split("/", 2)[0] : ""].map(group, group
+      in ["", "apps", "extensions"] && object.spec.scaleTargetRef.kind in ["Deployment",
+      "StatefulSet", "ReplicaSet"] ? (object.spec.scaleTargetRef.kind == "Deployment"
+      ? "" : object.spec.scaleTargetRef.kind + ".apps:") : object.spec.scaleTargetRef.kind
+      + (group == "" ? "" : "." + group) + ":")[0] + object.spec.scaleTargetRef.name'
+    name: key
+  - expression: 'variables.key.contains(":") ? variables.key.split(":")[0].split(".")[0]
+      + " " + request.namespace + "/" + variables.key.split(":")[1] : "Deployment
+      " + request.namespace + "/" + variables.key'
+    name: workload
+  - expression: params.spec.held.split("/" + variables.key + "=", 2)[1].split("/",
+      2)[0]
     name: entry
-  - expression: 'variables.entry == "" ? object.spec.scaleTargetRef.name : variables.entry'
+  - expression: 'variables.entry == "" ? variables.key : variables.entry'
     name: holder
-  - expression: '"pause it first: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
-      " + variables.holder + " --type=merge -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''.
-      If the operator is down, run: " + "kubectl -n " + request.namespace + " delete
-      scaleguards.autoscale.example.com --all"'
+  - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
+      " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
+      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      --all"'
     name: wayOut
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -1125,26 +1205,37 @@ spec:
     kind: ScaleGuard
   validations:
   - expression: variables.returned.size() == 0
-    messageExpression: '"AutoScaler " + variables.holder + " took over Deployment
-      " + request.namespace + "/" + variables.returned[0] + " from this " + "HorizontalPodAutoscaler"
-      + ", and stops scaling it now. Delete one of the two"'
+    messageExpression: '"AutoScaler " + variables.holder + " took over " + variables.workload
+      + " from this " + "HorizontalPodAutoscaler" + ", and stops scaling it now. Delete
+      one of the two"'
   variables:
-  - expression: '[object.spec.scaleTargetRef].filter(t, t.kind == "Deployment" &&
-      t.?apiVersion.orValue("").matches("^((apps|extensions)/.*|[^/]*)$")).map(t,
-      t.name)'
+  - expression: '[[object.spec.scaleTargetRef.?apiVersion.orValue("").contains("/")
+      ? object.spec.scaleTargetRef.apiVersion.split("/", 2)[0] : ""].map(group, group
+      in ["", "apps", "extensions"] && object.spec.scaleTargetRef.kind in ["Deployment",
+      "StatefulSet", "ReplicaSet"] ? (object.spec.scaleTargetRef.kind == "Deployment"
+      ? "" : object.spec.scaleTargetRef.kind + ".apps:") : object.spec.scaleTargetRef.kind
+      + (group == "" ? "" : "." + group) + ":")[0] + object.spec.scaleTargetRef.name]'
     name: targets
-  - expression: variables.targets.filter(name, params.spec.held.split("/" + name +
-      "<hpa:" + object.metadata.name + "/", 2).size() == 2)
+  - expression: variables.targets.filter(key, params.spec.held.split("/" + key + "<hpa:"
+      + object.metadata.name + "/", 2).size() == 2)
     name: returned
-  - expression: params.spec.held.split("/" + variables.returned[0] + "=", 2)[1].split("/",
+  - expression: variables.returned[0]
+    name: key
+  - expression: 'variables.key.contains(":") ? variables.key.split(":")[0].split(".")[0]
+      + " " + request.namespace + "/" + variables.key.split(":")[1] : "Deployment
+      " + request.namespace + "/" + variables.key'
+    name: workload
+  - expression: params.spec.held.split("/" + variables.key + "=", 2)[1].split("/",
       2)[0]
     name: entry
-  - expression: 'variables.entry == "" ? variables.returned[0] : variables.entry'
+  - expression: 'variables.entry == "" ? variables.key : variables.entry'
     name: holder
-  - expression: '"pause it first: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
-      " + variables.holder + " --type=merge -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''.
-      If the operator is down, run: " + "kubectl -n " + request.namespace + " delete
-      scaleguards.autoscale.example.com --all"'
+  - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
+      " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
+      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      --all"'
     name: wayOut
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -1182,36 +1273,50 @@ spec:
   validations:
   - expression: variables.taken.size() == 0
     messageExpression: '"AutoScaler " + variables.holder + " holds the replica count
-      of Deployment " + request.namespace + "/" + variables.taken[0] + ", which this
-      " + "ScaledObject" + " targets. Two autoscalers of one Deployment would work
-      against each other; to hand it over, delete that AutoScaler, or " + variables.wayOut'
+      of " + variables.workload + ", which this " + "ScaledObject" + " targets. Two
+      autoscalers of one workload would work against each other. To hand it over,
+      delete that AutoScaler, or " + variables.wayOut'
     reason: Forbidden
   variables:
-  - expression: |-
-      ([{"apiVersion": object.spec.scaleTargetRef.?apiVersion.orValue(""), "kind": object.spec.scaleTargetRef.?kind.orValue("") == "" ? "Deployment" : object.spec.scaleTargetRef.kind, "name": object.spec.scaleTargetRef.name}]) .filter(t, t.kind == "Deployment" && t.?group.orValue(
-        t.?apiVersion.orValue("").contains("/") ? t.apiVersion.split("/", 2)[0] : "") in ["", "apps", "extensions"])
-      .map(t, t.name)
+  - expression: '([{"apiVersion": object.spec.scaleTargetRef.?apiVersion.orValue(""),
+      "kind": object.spec.scaleTargetRef.?kind.orValue("") == "" ? "Deployment" :
+      object.spec.scaleTargetRef.kind, "name": object.spec.scaleTargetRef.name}])
+      .map(t, [t.?group.orValue(t.?apiVersion.orValue("").contains("/") ? t.apiVersion.split("/",
+      2)[0] : "")].map(group, group in ["", "apps", "extensions"] && t.kind in ["Deployment",
+      "StatefulSet", "ReplicaSet"] ? (t.kind == "Deployment" ? "" : t.kind + ".apps:")
+      : t.kind + (group == "" ? "" : "." + group) + ":")[0] + t.name)'
     name: targets
-  - expression: |-
-      request.operation == "CREATE" ? [] : [oldObject].map(object, ([{"apiVersion": object.spec.scaleTargetRef.?apiVersion.orValue(""), "kind": object.spec.scaleTargetRef.?kind.orValue("") == "" ? "Deployment" : object.spec.scaleTargetRef.kind, "name": object.spec.scaleTargetRef.name}]) .filter(t, t.kind == "Deployment" && t.?group.orValue(
-        t.?apiVersion.orValue("").contains("/") ? t.apiVersion.split("/", 2)[0] : "") in ["", "apps", "extensions"])
-      .map(t, t.name))[0]
+  - expression: 'request.operation == "CREATE" ? [] : [oldObject].map(object, ([{"apiVersion":
+      object.spec.scaleTargetRef.?apiVersion.orValue(""), "kind": object.spec.scaleTargetRef.?kind.orValue("")
+      == "" ? "Deployment" : object.spec.scaleTargetRef.kind, "name": object.spec.scaleTargetRef.name}])
+      .map(t, [t.?group.orValue(t.?apiVersion.orValue("").contains("/") ? t.apiVersion.split("/",
+      2)[0] : "")].map(group, group in ["", "apps", "extensions"] && t.kind in ["Deployment",
+      "StatefulSet", "ReplicaSet"] ? (t.kind == "Deployment" ? "" : t.kind + ".apps:")
+      : t.kind + (group == "" ? "" : "." + group) + ":")[0] + t.name))[0]'
     name: before
-  - expression: variables.targets.filter(name, !(name in variables.before) && params.spec.held.contains("/"
-      + name + "="))
+  - expression: variables.targets.filter(key, !(key in variables.before) && params.spec.held.split("/"
+      + key + "=", 2).size() == 2)
     name: held
-  - expression: variables.held.filter(name, !(params.spec.held.split("/" + name +
-      "<scaledobjects.keda.sh:" + object.metadata.name + "/", 2).size() == 2))
+  - expression: variables.held.filter(key, !(params.spec.held.split("/" + key + "<scaledobjects.keda.sh:"
+      + object.metadata.name + "/", 2).size() == 2))
     name: taken
-  - expression: params.spec.held.split("/" + variables.taken[0] + "=", 2)[1].split("/",
+  - expression: variables.taken[0]
+    name: key
+  - expression: 'variables.key.contains(":") ? variables.key.split(":")[0].split(".")[0]
+      + " " + request.namespace + "/" + variables.key.split(":")[1] : "Deployment
+      " + request.namespace + "/" + variables.key'
+    name: workload
+  - expression: params.spec.held.split("/" + variables.key + "=", 2)[1].split("/",
       2)[0]
     name: entry
-  - expression: 'variables.entry == "" ? variables.taken[0] : variables.entry'
+  - expression: 'variables.entry == "" ? variables.key : variables.entry'
     name: holder
-  - expression: '"pause it first: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
-      " + variables.holder + " --type=merge -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''.
-      If the operator is down, run: " + "kubectl -n " + request.namespace + " delete
-      scaleguards.autoscale.example.com --all"'
+  - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
+      " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
+      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      --all"'
     name: wayOut
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -1247,27 +1352,38 @@ spec:
     kind: ScaleGuard
   validations:
   - expression: variables.returned.size() == 0
-    messageExpression: '"AutoScaler " + variables.holder + " took over Deployment
-      " + request.namespace + "/" + variables.returned[0] + " from this " + "ScaledObject"
-      + ", and stops scaling it now. Delete one of the two"'
+    messageExpression: '"AutoScaler " + variables.holder + " took over " + variables.workload
+      + " from this " + "ScaledObject" + ", and stops scaling it now. Delete one of
+      the two"'
   variables:
-  - expression: |-
-      ([{"apiVersion": object.spec.scaleTargetRef.?apiVersion.orValue(""), "kind": object.spec.scaleTargetRef.?kind.orValue("") == "" ? "Deployment" : object.spec.scaleTargetRef.kind, "name": object.spec.scaleTargetRef.name}]) .filter(t, t.kind == "Deployment" && t.?group.orValue(
-        t.?apiVersion.orValue("").contains("/") ? t.apiVersion.split("/", 2)[0] : "") in ["", "apps", "extensions"])
-      .map(t, t.name)
+  - expression: '([{"apiVersion": object.spec.scaleTargetRef.?apiVersion.orValue(""),
+      "kind": object.spec.scaleTargetRef.?kind.orValue("") == "" ? "Deployment" :
+      object.spec.scaleTargetRef.kind, "name": object.spec.scaleTargetRef.name}])
+      .map(t, [t.?group.orValue(t.?apiVersion.orValue("").contains("/") ? t.apiVersion.split("/",
+      2)[0] : "")].map(group, group in ["", "apps", "extensions"] && t.kind in ["Deployment",
+      "StatefulSet", "ReplicaSet"] ? (t.kind == "Deployment" ? "" : t.kind + ".apps:")
+      : t.kind + (group == "" ? "" : "." + group) + ":")[0] + t.name)'
     name: targets
-  - expression: variables.targets.filter(name, params.spec.held.split("/" + name +
-      "<scaledobjects.keda.sh:" + object.metadata.name + "/", 2).size() == 2)
+  - expression: variables.targets.filter(key, params.spec.held.split("/" + key + "<scaledobjects.keda.sh:"
+      + object.metadata.name + "/", 2).size() == 2)
     name: returned
-  - expression: params.spec.held.split("/" + variables.returned[0] + "=", 2)[1].split("/",
+  - expression: variables.returned[0]
+    name: key
+  - expression: 'variables.key.contains(":") ? variables.key.split(":")[0].split(".")[0]
+      + " " + request.namespace + "/" + variables.key.split(":")[1] : "Deployment
+      " + request.namespace + "/" + variables.key'
+    name: workload
+  - expression: params.spec.held.split("/" + variables.key + "=", 2)[1].split("/",
       2)[0]
     name: entry
-  - expression: 'variables.entry == "" ? variables.returned[0] : variables.entry'
+  - expression: 'variables.entry == "" ? variables.key : variables.entry'
     name: holder
-  - expression: '"pause it first: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
-      " + variables.holder + " --type=merge -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''.
-      If the operator is down, run: " + "kubectl -n " + request.namespace + " delete
-      scaleguards.autoscale.example.com --all"'
+  - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
+      " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
+      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      --all"'
     name: wayOut
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -1305,38 +1421,49 @@ spec:
   validations:
   - expression: variables.taken.size() == 0
     messageExpression: '"AutoScaler " + variables.holder + " holds the replica count
-      of Deployment " + request.namespace + "/" + variables.taken[0] + ", which this
-      " + "WatermarkPodAutoscaler" + " targets. Two autoscalers of one Deployment
-      would work against each other; to hand it over, delete that AutoScaler, or "
-      + variables.wayOut'
+      of " + variables.workload + ", which this " + "WatermarkPodAutoscaler" + " targets.
+      Two autoscalers of one workload would work against each other. To hand it over,
+      delete that AutoScaler, or " + variables.wayOut'
     reason: Forbidden
   variables:
-  - expression: |-
-      (object.spec.?dryRun.orValue(false) ? [] : [{"apiVersion": object.spec.scaleTargetRef.?apiVersion.orValue(""), "kind": object.spec.scaleTargetRef.kind, "name": object.spec.scaleTargetRef.name}]) .filter(t, t.kind == "Deployment" && t.?group.orValue(
-        t.?apiVersion.orValue("").contains("/") ? t.apiVersion.split("/", 2)[0] : "") in ["", "apps", "extensions"])
-      .map(t, t.name)
+  - expression: '(object.spec.?dryRun.orValue(false) ? [] : [{"apiVersion": object.spec.scaleTargetRef.?apiVersion.orValue(""),
+      "kind": object.spec.scaleTargetRef.kind, "name": object.spec.scaleTargetRef.name}])
+      .map(t, [t.?group.orValue(t.?apiVersion.orValue("").contains("/") ? t.apiVersion.split("/",
+      2)[0] : "")].map(group, group in ["", "apps", "extensions"] && t.kind in ["Deployment",
+      "StatefulSet", "ReplicaSet"] ? (t.kind == "Deployment" ? "" : t.kind + ".apps:")
+      : t.kind + (group == "" ? "" : "." + group) + ":")[0] + t.name)'
     name: targets
-  - expression: |-
-      request.operation == "CREATE" ? [] : [oldObject].map(object, (object.spec.?dryRun.orValue(false) ? [] : [{"apiVersion": object.spec.scaleTargetRef.?apiVersion.orValue(""), "kind": object.spec.scaleTargetRef.kind, "name": object.spec.scaleTargetRef.name}]) .filter(t, t.kind == "Deployment" && t.?group.orValue(
-        t.?apiVersion.orValue("").contains("/") ? t.apiVersion.split("/", 2)[0] : "") in ["", "apps", "extensions"])
-      .map(t, t.name))[0]
+  - expression: 'request.operation == "CREATE" ? [] : [oldObject].map(object, (object.spec.?dryRun.orValue(false)
+      ? [] : [{"apiVersion": object.spec.scaleTargetRef.?apiVersion.orValue(""), "kind":
+      object.spec.scaleTargetRef.kind, "name": object.spec.scaleTargetRef.name}])
+      .map(t, [t.?group.orValue(t.?apiVersion.orValue("").contains("/") ? t.apiVersion.split("/",
+      2)[0] : "")].map(group, group in ["", "apps", "extensions"] && t.kind in ["Deployment",
+      "StatefulSet", "ReplicaSet"] ? (t.kind == "Deployment" ? "" : t.kind + ".apps:")
+      : t.kind + (group == "" ? "" : "." + group) + ":")[0] + t.name))[0]'
     name: before
-  - expression: variables.targets.filter(name, !(name in variables.before) && params.spec.held.contains("/"
-      + name + "="))
+  - expression: variables.targets.filter(key, !(key in variables.before) && params.spec.held.split("/"
+      + key + "=", 2).size() == 2)
     name: held
-  - expression: variables.held.filter(name, !(params.spec.held.split("/" + name +
-      "<watermarkpodautoscalers.datadoghq.com:" + object.metadata.name + "/", 2).size()
-      == 2))
+  - expression: variables.held.filter(key, !(params.spec.held.split("/" + key + "<watermarkpodautoscalers.datadoghq.com:"
+      + object.metadata.name + "/", 2).size() == 2))
     name: taken
-  - expression: params.spec.held.split("/" + variables.taken[0] + "=", 2)[1].split("/",
+  - expression: variables.taken[0]
+    name: key
+  - expression: 'variables.key.contains(":") ? variables.key.split(":")[0].split(".")[0]
+      + " " + request.namespace + "/" + variables.key.split(":")[1] : "Deployment
+      " + request.namespace + "/" + variables.key'
+    name: workload
+  - expression: params.spec.held.split("/" + variables.key + "=", 2)[1].split("/",
       2)[0]
     name: entry
-  - expression: 'variables.entry == "" ? variables.taken[0] : variables.entry'
+  - expression: 'variables.entry == "" ? variables.key : variables.entry'
     name: holder
-  - expression: '"pause it first: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
-      " + variables.holder + " --type=merge -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''.
-      If the operator is down, run: " + "kubectl -n " + request.namespace + " delete
-      scaleguards.autoscale.example.com --all"'
+  - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
+      " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
+      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      --all"'
     name: wayOut
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -1372,28 +1499,337 @@ spec:
     kind: ScaleGuard
   validations:
   - expression: variables.returned.size() == 0
-    messageExpression: '"AutoScaler " + variables.holder + " took over Deployment
-      " + request.namespace + "/" + variables.returned[0] + " from this " + "WatermarkPodAutoscaler"
-      + ", and stops scaling it now. Delete one of the two"'
+    messageExpression: '"AutoScaler " + variables.holder + " took over " + variables.workload
+      + " from this " + "WatermarkPodAutoscaler" + ", and stops scaling it now. Delete
+      one of the two"'
   variables:
-  - expression: |-
-      (object.spec.?dryRun.orValue(false) ? [] : [{"apiVersion": object.spec.scaleTargetRef.?apiVersion.orValue(""), "kind": object.spec.scaleTargetRef.kind, "name": object.spec.scaleTargetRef.name}]) .filter(t, t.kind == "Deployment" && t.?group.orValue(
-        t.?apiVersion.orValue("").contains("/") ? t.apiVersion.split("/", 2)[0] : "") in ["", "apps", "extensions"])
-      .map(t, t.name)
+  - expression: '(object.spec.?dryRun.orValue(false) ? [] : [{"apiVersion": object.spec.scaleTargetRef.?apiVersion.orValue(""),
+      "kind": object.spec.scaleTargetRef.kind, "name": object.spec.scaleTargetRef.name}])
+      .map(t, [t.?group.orValue(t.?apiVersion.orValue("").contains("/") ? t.apiVersion.split("/",
+      2)[0] : "")].map(group, group in ["", "apps", "extensions"] && t.kind in ["Deployment",
+      "StatefulSet", "ReplicaSet"] ? (t.kind == "Deployment" ? "" : t.kind + ".apps:")
+      : t.kind + (group == "" ? "" : "." + group) + ":")[0] + t.name)'
     name: targets
-  - expression: variables.targets.filter(name, params.spec.held.split("/" + name +
-      "<watermarkpodautoscalers.datadoghq.com:" + object.metadata.name + "/", 2).size()
-      == 2)
+  - expression: variables.targets.filter(key, params.spec.held.split("/" + key + "<watermarkpodautoscalers.datadoghq.com:"
+      + object.metadata.name + "/", 2).size() == 2)
     name: returned
-  - expression: params.spec.held.split("/" + variables.returned[0] + "=", 2)[1].split("/",
+  - expression: variables.returned[0]
+    name: key
+  - expression: 'variables.key.contains(":") ? variables.key.split(":")[0].split(".")[0]
+      + " " + request.namespace + "/" + variables.key.split(":")[1] : "Deployment
+      " + request.namespace + "/" + variables.key'
+    name: workload
+  - expression: params.spec.held.split("/" + variables.key + "=", 2)[1].split("/",
       2)[0]
     name: entry
-  - expression: 'variables.entry == "" ? variables.returned[0] : variables.entry'
+  - expression: 'variables.entry == "" ? variables.key : variables.entry'
     name: holder
-  - expression: '"pause it first: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
-      " + variables.holder + " --type=merge -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''.
-      If the operator is down, run: " + "kubectl -n " + request.namespace + " delete
-      scaleguards.autoscale.example.com --all"'
+  - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
+      " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
+      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      --all"'
+    name: wayOut
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: guard
+    app.kubernetes.io/instance: autoscale-operator
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: autoscale-operator
+    app.kubernetes.io/version: v0.1.0
+    helm.sh/chart: autoscale-operator-0.1.0
+  name: autoscale-operator-guard-datadogpodautoscalers.datadoghq.com
+spec:
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: request.userInfo.username != "system:serviceaccount:autoscale-operator-system:autoscale-operator"
+      && !request.userInfo.?groups.orValue([]).exists(g, g in ["autoscale.example.com:break-glass"])
+    name: foreign
+  matchConstraints:
+    matchPolicy: Equivalent
+    resourceRules:
+    - apiGroups:
+      - datadoghq.com
+      apiVersions:
+      - v1alpha2
+      operations:
+      - CREATE
+      - UPDATE
+      resources:
+      - datadogpodautoscalers
+  paramKind:
+    apiVersion: autoscale.example.com/v1alpha1
+    kind: ScaleGuard
+  validations:
+  - expression: variables.taken.size() == 0
+    messageExpression: '"AutoScaler " + variables.holder + " holds the replica count
+      of " + variables.workload + ", which this " + "DatadogPodAutoscaler" + " targets.
+      Two autoscalers of one workload would work against each other. To hand it over,
+      delete that AutoScaler, or " + variables.wayOut'
+    reason: Forbidden
+  variables:
+  - expression: '(object.spec.?applyPolicy.?mode.orValue("") == "Preview" || object.spec.?applyPolicy.?scaleUp.?strategy.orValue("")
+      == "Disabled" && object.spec.?applyPolicy.?scaleDown.?strategy.orValue("") ==
+      "Disabled" ? [] : [{"apiVersion": object.spec.targetRef.?apiVersion.orValue(""),
+      "kind": object.spec.targetRef.kind, "name": object.spec.targetRef.name}]) .map(t,
+      [t.?group.orValue(t.?apiVersion.orValue("").contains("/") ? t.apiVersion.split("/",
+      2)[0] : "")].map(group, group in ["", "apps", "extensions"] && t.kind in ["Deployment",
+      "StatefulSet", "ReplicaSet"] ? (t.kind == "Deployment" ? "" : t.kind + ".apps:")
+      : t.kind + (group == "" ? "" : "." + group) + ":")[0] + t.name)'
+    name: targets
+  - expression: 'request.operation == "CREATE" ? [] : [oldObject].map(object, (object.spec.?applyPolicy.?mode.orValue("")
+      == "Preview" || object.spec.?applyPolicy.?scaleUp.?strategy.orValue("") == "Disabled"
+      && object.spec.?applyPolicy.?scaleDown.?strategy.orValue("") == "Disabled" ?
+      [] : [{"apiVersion": object.spec.targetRef.?apiVersion.orValue(""), "kind":
+      object.spec.targetRef.kind, "name": object.spec.targetRef.name}]) .map(t, [t.?group.orValue(t.?apiVersion.orValue("").contains("/")
+      ? t.apiVersion.split("/", 2)[0] : "")].map(group, group in ["", "apps", "extensions"]
+      && t.kind in ["Deployment", "StatefulSet", "ReplicaSet"] ? (t.kind == "Deployment"
+      ? "" : t.kind + ".apps:") : t.kind + (group == "" ? "" : "." + group) + ":")[0]
+      + t.name))[0]'
+    name: before
+  - expression: variables.targets.filter(key, !(key in variables.before) && params.spec.held.split("/"
+      + key + "=", 2).size() == 2)
+    name: held
+  - expression: variables.held.filter(key, !(params.spec.held.split("/" + key + "<datadogpodautoscalers.datadoghq.com:"
+      + object.metadata.name + "/", 2).size() == 2))
+    name: taken
+  - expression: variables.taken[0]
+    name: key
+  - expression: 'variables.key.contains(":") ? variables.key.split(":")[0].split(".")[0]
+      + " " + request.namespace + "/" + variables.key.split(":")[1] : "Deployment
+      " + request.namespace + "/" + variables.key'
+    name: workload
+  - expression: params.spec.held.split("/" + variables.key + "=", 2)[1].split("/",
+      2)[0]
+    name: entry
+  - expression: 'variables.entry == "" ? variables.key : variables.entry'
+    name: holder
+  - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
+      " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
+      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      --all"'
+    name: wayOut
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: guard
+    app.kubernetes.io/instance: autoscale-operator
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: autoscale-operator
+    app.kubernetes.io/version: v0.1.0
+    helm.sh/chart: autoscale-operator-0.1.0
+  name: autoscale-operator-guard-datadogpodautoscalers.datadoghq.com-predecessor
+spec:
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: request.userInfo.username != "system:serviceaccount:autoscale-operator-system:autoscale-operator"
+      && !request.userInfo.?groups.orValue([]).exists(g, g in ["autoscale.example.com:break-glass"])
+    name: foreign
+  matchConstraints:
+    matchPolicy: Equivalent
+    resourceRules:
+    - apiGroups:
+      - datadoghq.com
+      apiVersions:
+      - v1alpha2
+      operations:
+      - CREATE
+      resources:
+      - datadogpodautoscalers
+  paramKind:
+    apiVersion: autoscale.example.com/v1alpha1
+    kind: ScaleGuard
+  validations:
+  - expression: variables.returned.size() == 0
+    messageExpression: '"AutoScaler " + variables.holder + " took over " + variables.workload
+      + " from this " + "DatadogPodAutoscaler" + ", and stops scaling it now. Delete
+      one of the two"'
+  variables:
+  - expression: '(object.spec.?applyPolicy.?mode.orValue("") == "Preview" || object.spec.?applyPolicy.?scaleUp.?strategy.orValue("")
+      == "Disabled" && object.spec.?applyPolicy.?scaleDown.?strategy.orValue("") ==
+      "Disabled" ? [] : [{"apiVersion": object.spec.targetRef.?apiVersion.orValue(""),
+      "kind": object.spec.targetRef.kind, "name": object.spec.targetRef.name}]) .map(t,
+      [t.?group.orValue(t.?apiVersion.orValue("").contains("/") ? t.apiVersion.split("/",
+      2)[0] : "")].map(group, group in ["", "apps", "extensions"] && t.kind in ["Deployment",
+      "StatefulSet", "ReplicaSet"] ? (t.kind == "Deployment" ? "" : t.kind + ".apps:")
+      : t.kind + (group == "" ? "" : "." + group) + ":")[0] + t.name)'
+    name: targets
+  - expression: variables.targets.filter(key, params.spec.held.split("/" + key + "<datadogpodautoscalers.datadoghq.com:"
+      + object.metadata.name + "/", 2).size() == 2)
+    name: returned
+  - expression: variables.returned[0]
+    name: key
+  - expression: 'variables.key.contains(":") ? variables.key.split(":")[0].split(".")[0]
+      + " " + request.namespace + "/" + variables.key.split(":")[1] : "Deployment
+      " + request.namespace + "/" + variables.key'
+    name: workload
+  - expression: params.spec.held.split("/" + variables.key + "=", 2)[1].split("/",
+      2)[0]
+    name: entry
+  - expression: 'variables.entry == "" ? variables.key : variables.entry'
+    name: holder
+  - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
+      " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
+      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      --all"'
+    name: wayOut
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: guard
+    app.kubernetes.io/instance: autoscale-operator
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: autoscale-operator
+    app.kubernetes.io/version: v0.1.0
+    helm.sh/chart: autoscale-operator-0.1.0
+  name: autoscale-operator-guard-rollouts.argoproj.io
+spec:
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: request.userInfo.username != "system:serviceaccount:autoscale-operator-system:autoscale-operator"
+      && !request.userInfo.?groups.orValue([]).exists(g, g in ["autoscale.example.com:break-glass"])
+    name: foreign
+  matchConstraints:
+    matchPolicy: Equivalent
+    resourceRules:
+    - apiGroups:
+      - argoproj.io
+      apiVersions:
+      - v1alpha1
+      operations:
+      - CREATE
+      - UPDATE
+      resources:
+      - rollouts
+  paramKind:
+    apiVersion: autoscale.example.com/v1alpha1
+    kind: ScaleGuard
+  validations:
+  - expression: variables.taken.size() == 0
+    messageExpression: '"AutoScaler " + variables.holder + " holds the replica count
+      of " + variables.workload + ", which this " + "Rollout" + " targets. Two autoscalers
+      of one workload would work against each other. To hand it over, delete that
+      AutoScaler, or " + variables.wayOut'
+    reason: Forbidden
+  variables:
+  - expression: '(object.spec.?workloadRef.?scaleDown.orValue("") in ["onsuccess",
+      "progressively"] ? [{"apiVersion": object.spec.workloadRef.?apiVersion.orValue(""),
+      "kind": object.spec.workloadRef.kind, "name": object.spec.workloadRef.name}]
+      : []) .map(t, [t.?group.orValue(t.?apiVersion.orValue("").contains("/") ? t.apiVersion.split("/",
+      2)[0] : "")].map(group, group in ["", "apps", "extensions"] && t.kind in ["Deployment",
+      "StatefulSet", "ReplicaSet"] ? (t.kind == "Deployment" ? "" : t.kind + ".apps:")
+      : t.kind + (group == "" ? "" : "." + group) + ":")[0] + t.name)'
+    name: targets
+  - expression: 'request.operation == "CREATE" ? [] : [oldObject].map(object, (object.spec.?workloadRef.?scaleDown.orValue("")
+      in ["onsuccess", "progressively"] ? [{"apiVersion": object.spec.workloadRef.?apiVersion.orValue(""),
+      "kind": object.spec.workloadRef.kind, "name": object.spec.workloadRef.name}]
+      : []) .map(t, [t.?group.orValue(t.?apiVersion.orValue("").contains("/") ? t.apiVersion.split("/",
+      2)[0] : "")].map(group, group in ["", "apps", "extensions"] && t.kind in ["Deployment",
+      "StatefulSet", "ReplicaSet"] ? (t.kind == "Deployment" ? "" : t.kind + ".apps:")
+      : t.kind + (group == "" ? "" : "." + group) + ":")[0] + t.name))[0]'
+    name: before
+  - expression: variables.targets.filter(key, !(key in variables.before) && params.spec.held.split("/"
+      + key + "=", 2).size() == 2)
+    name: held
+  - expression: variables.held.filter(key, !(params.spec.held.split("/" + key + "<rollouts.argoproj.io:"
+      + object.metadata.name + "/", 2).size() == 2))
+    name: taken
+  - expression: variables.taken[0]
+    name: key
+  - expression: 'variables.key.contains(":") ? variables.key.split(":")[0].split(".")[0]
+      + " " + request.namespace + "/" + variables.key.split(":")[1] : "Deployment
+      " + request.namespace + "/" + variables.key'
+    name: workload
+  - expression: params.spec.held.split("/" + variables.key + "=", 2)[1].split("/",
+      2)[0]
+    name: entry
+  - expression: 'variables.entry == "" ? variables.key : variables.entry'
+    name: holder
+  - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
+      " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
+      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      --all"'
+    name: wayOut
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: guard
+    app.kubernetes.io/instance: autoscale-operator
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: autoscale-operator
+    app.kubernetes.io/version: v0.1.0
+    helm.sh/chart: autoscale-operator-0.1.0
+  name: autoscale-operator-guard-rollouts.argoproj.io-predecessor
+spec:
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: request.userInfo.username != "system:serviceaccount:autoscale-operator-system:autoscale-operator"
+      && !request.userInfo.?groups.orValue([]).exists(g, g in ["autoscale.example.com:break-glass"])
+    name: foreign
+  matchConstraints:
+    matchPolicy: Equivalent
+    resourceRules:
+    - apiGroups:
+      - argoproj.io
+      apiVersions:
+      - v1alpha1
+      operations:
+      - CREATE
+      resources:
+      - rollouts
+  paramKind:
+    apiVersion: autoscale.example.com/v1alpha1
+    kind: ScaleGuard
+  validations:
+  - expression: variables.returned.size() == 0
+    messageExpression: '"AutoScaler " + variables.holder + " took over " + variables.workload
+      + " from this " + "Rollout" + ", and stops scaling it now. Delete one of the
+      two"'
+  variables:
+  - expression: '(object.spec.?workloadRef.?scaleDown.orValue("") in ["onsuccess",
+      "progressively"] ? [{"apiVersion": object.spec.workloadRef.?apiVersion.orValue(""),
+      "kind": object.spec.workloadRef.kind, "name": object.spec.workloadRef.name}]
+      : []) .map(t, [t.?group.orValue(t.?apiVersion.orValue("").contains("/") ? t.apiVersion.split("/",
+      2)[0] : "")].map(group, group in ["", "apps", "extensions"] && t.kind in ["Deployment",
+      "StatefulSet", "ReplicaSet"] ? (t.kind == "Deployment" ? "" : t.kind + ".apps:")
+      : t.kind + (group == "" ? "" : "." + group) + ":")[0] + t.name)'
+    name: targets
+  - expression: variables.targets.filter(key, params.spec.held.split("/" + key + "<rollouts.argoproj.io:"
+      + object.metadata.name + "/", 2).size() == 2)
+    name: returned
+  - expression: variables.returned[0]
+    name: key
+  - expression: 'variables.key.contains(":") ? variables.key.split(":")[0].split(".")[0]
+      + " " + request.namespace + "/" + variables.key.split(":")[1] : "Deployment
+      " + request.namespace + "/" + variables.key'
+    name: workload
+  - expression: params.spec.held.split("/" + variables.key + "=", 2)[1].split("/",
+      2)[0]
+    name: entry
+  - expression: 'variables.entry == "" ? variables.key : variables.entry'
+    name: holder
+  - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
+      " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
+      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      --all"'
     name: wayOut
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -1432,9 +1868,9 @@ spec:
   validations:
   - expression: "false"
     messageExpression: '"only the operator writes a " + request.kind.kind + ": it
-      follows from the AutoScalers of the namespace. " + "To set the count of a Deployment
-      by hand, pause its AutoScaler; to free the Deployment, delete the AutoScaler;
-      should the operator be down, open the guard: " + "kubectl -n " + request.namespace
+      is derived from the AutoScalers of the namespace. " + "To set the count of a
+      workload by hand, pause its AutoScaler. To free the workload, delete the AutoScaler.
+      If the operator is down, open the guard: " + "kubectl -n " + request.namespace
       + " delete scaleguards.autoscale.example.com --all"'
     reason: Forbidden
 ---
@@ -1594,6 +2030,86 @@ spec:
     parameterNotFoundAction: Allow
     selector: {}
   policyName: autoscale-operator-guard-watermarkpodautoscalers.datadoghq.com-predecessor
+  validationActions:
+  - Warn
+  - Audit
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: guard
+    app.kubernetes.io/instance: autoscale-operator
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: autoscale-operator
+    app.kubernetes.io/version: v0.1.0
+    helm.sh/chart: autoscale-operator-0.1.0
+  name: autoscale-operator-guard-datadogpodautoscalers.datadoghq.com
+spec:
+  paramRef:
+    parameterNotFoundAction: Allow
+    selector: {}
+  policyName: autoscale-operator-guard-datadogpodautoscalers.datadoghq.com
+  validationActions:
+  - Deny
+  - Audit
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: guard
+    app.kubernetes.io/instance: autoscale-operator
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: autoscale-operator
+    app.kubernetes.io/version: v0.1.0
+    helm.sh/chart: autoscale-operator-0.1.0
+  name: autoscale-operator-guard-datadogpodautoscalers.datadoghq.com-predecessor
+spec:
+  paramRef:
+    parameterNotFoundAction: Allow
+    selector: {}
+  policyName: autoscale-operator-guard-datadogpodautoscalers.datadoghq.com-predecessor
+  validationActions:
+  - Warn
+  - Audit
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: guard
+    app.kubernetes.io/instance: autoscale-operator
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: autoscale-operator
+    app.kubernetes.io/version: v0.1.0
+    helm.sh/chart: autoscale-operator-0.1.0
+  name: autoscale-operator-guard-rollouts.argoproj.io
+spec:
+  paramRef:
+    parameterNotFoundAction: Allow
+    selector: {}
+  policyName: autoscale-operator-guard-rollouts.argoproj.io
+  validationActions:
+  - Deny
+  - Audit
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: guard
+    app.kubernetes.io/instance: autoscale-operator
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: autoscale-operator
+    app.kubernetes.io/version: v0.1.0
+    helm.sh/chart: autoscale-operator-0.1.0
+  name: autoscale-operator-guard-rollouts.argoproj.io-predecessor
+spec:
+  paramRef:
+    parameterNotFoundAction: Allow
+    selector: {}
+  policyName: autoscale-operator-guard-rollouts.argoproj.io-predecessor
   validationActions:
   - Warn
   - Audit

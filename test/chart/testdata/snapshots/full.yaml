@@ -114,6 +114,11 @@ data:
   config.yaml: |
     limits:
       maxReplicas: 2000
+    targetKinds:
+      - apiVersion: cache.example.com/v1
+        kind: Memcached
+        replicasPath: .spec.nodes.size
+        resource: memcacheds
     endpoints:
       - basic_auth:
           password_file: prometheus/password
@@ -370,6 +375,21 @@ rules:
   - apps
   resources:
   - deployments/scale
+  verbs:
+  - get
+  - update
+- apiGroups:
+  - cache.example.com
+  resources:
+  - memcacheds
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - cache.example.com
+  resources:
+  - memcacheds/scale
   verbs:
   - get
   - update
@@ -695,7 +715,7 @@ spec:
   template:
     metadata:
       annotations:
-        checksum/config: f3feb5c0397bb9aab0e96fcdba2ffca18d08a3695191798b9e524f6923019e72
+        checksum/config: b764012d9880992fb18e53102712ede21d315607c174108f5b1d1e32ad826806
         example.com/annotation: "yes"
         kubectl.kubernetes.io/default-container: manager
       labels:
@@ -1230,7 +1250,7 @@ spec:
       && oldObject.?spec.?replicas.orValue(0) != 0 && object.?spec.?replicas.orValue(0)
       != 0 && request.userInfo.username != "system:serviceaccount:autoscale-operator-system:scaler"
       && !request.userInfo.?groups.orValue([]).exists(g, g in ["platform-admins"])
-      && params.spec.held.contains("/" + request.name + "=")
+      && params.spec.held.split("/" + request.name + "=", 2).size() == 2
     name: foreign-change-of-a-held-count
   matchConstraints:
     matchPolicy: Equivalent
@@ -1259,19 +1279,26 @@ spec:
   validations:
   - expression: "false"
     messageExpression: '"AutoScaler " + variables.holder + " holds the replica count
-      of Deployment " + request.namespace + "/" + request.name + ". To scale by hand,
-      " + variables.wayOut'
+      of " + variables.workload + ". To scale by hand, " + variables.wayOut'
     reason: Forbidden
   variables:
-  - expression: params.spec.held.split("/" + request.name + "=", 2)[1].split("/",
+  - expression: request.name
+    name: key
+  - expression: 'variables.key.contains(":") ? variables.key.split(":")[0].split(".")[0]
+      + " " + request.namespace + "/" + variables.key.split(":")[1] : "Deployment
+      " + request.namespace + "/" + variables.key'
+    name: workload
+  - expression: params.spec.held.split("/" + variables.key + "=", 2)[1].split("/",
       2)[0]
     name: entry
-  - expression: 'variables.entry == "" ? request.name : variables.entry'
+  - expression: 'variables.entry == "" ? variables.key : variables.entry'
     name: holder
-  - expression: '"pause it first: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
-      " + variables.holder + " --type=merge -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''.
-      If the operator is down, run: " + "kubectl -n " + request.namespace + " delete
-      scaleguards.autoscale.example.com --all"'
+  - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
+      " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
+      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      --all"'
     name: wayOut
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -1288,12 +1315,12 @@ metadata:
 spec:
   failurePolicy: Ignore
   matchConditions:
-  - expression: object.?spec.?replicas.orValue(1) != oldObject.?spec.?replicas.orValue(1)
-      && oldObject.?spec.?replicas.orValue(1) != 0 && object.?spec.?replicas.orValue(1)
-      != 0 && !has(object.metadata.deletionTimestamp) && request.userInfo.username
-      != "system:serviceaccount:autoscale-operator-system:scaler" && !request.userInfo.?groups.orValue([]).exists(g,
-      g in ["platform-admins"]) && params.spec.held.contains("/" + request.name +
-      "=")
+  - expression: 'object.?spec.?replicas.orValue(1) != oldObject.?spec.?replicas.orValue(1)
+      && object.?spec.?replicas.orValue(1) != 0 && !has(object.metadata.deletionTimestamp)
+      && request.userInfo.username != "system:serviceaccount:autoscale-operator-system:scaler"
+      && !request.userInfo.?groups.orValue([]).exists(g, g in ["platform-admins"])
+      && params.spec.held.split("/" + request.name + (oldObject.?spec.?replicas.orValue(1)
+      == 0 ? "@idle/" : "="), 2).size() == 2'
     name: foreign-change-of-a-held-count
   matchConstraints:
     matchPolicy: Equivalent
@@ -1322,24 +1349,188 @@ spec:
   validations:
   - expression: "false"
     messageExpression: '"AutoScaler " + variables.holder + " holds the replica count
-      of Deployment " + request.namespace + "/" + request.name + (object.?spec.?replicas.orValue(1)
-      == oldObject.?spec.?replicas.orValue(1) ? ": it stays at " + string(object.?spec.?replicas.orValue(1))
-      + ", and the rest was applied" : ", which is " + string(oldObject.?spec.?replicas.orValue(1))
-      + " and would become " + string(object.?spec.?replicas.orValue(1))) + ". Leave
-      replicas out of what you apply. To switch autoscaling off, delete the AutoScaler
-      and apply again. To scale by hand, " + variables.wayOut'
+      of " + variables.workload + (object.?spec.?replicas.orValue(1) == oldObject.?spec.?replicas.orValue(1)
+      ? ": it stays " + (oldObject.?spec.?replicas.orValue(1) == 0 ? "" : "at ") +
+      variables.stored + ", and the rest was applied" : ", which is " + variables.stored
+      + " and would " + (object.?spec.?replicas.orValue(1) == -1 ? "be removed" :
+      "become " + string(object.?spec.?replicas.orValue(1)))) + ". Leave replicas
+      out of what you apply. To switch autoscaling off, delete the AutoScaler and
+      apply again. " + (oldObject.?spec.?replicas.orValue(1) == 0 ? "To wake it by
+      hand, run: kubectl -n " + request.namespace + " scale deployments.apps/" + request.name
+      + " --replicas=1" : "To scale by hand, " + variables.wayOut)'
     reason: Forbidden
   variables:
-  - expression: params.spec.held.split("/" + request.name + "=", 2)[1].split("/",
+  - expression: request.name
+    name: key
+  - expression: 'variables.key.contains(":") ? variables.key.split(":")[0].split(".")[0]
+      + " " + request.namespace + "/" + variables.key.split(":")[1] : "Deployment
+      " + request.namespace + "/" + variables.key'
+    name: workload
+  - expression: params.spec.held.split("/" + variables.key + "=", 2)[1].split("/",
       2)[0]
     name: entry
-  - expression: 'variables.entry == "" ? request.name : variables.entry'
+  - expression: 'variables.entry == "" ? variables.key : variables.entry'
     name: holder
-  - expression: '"pause it first: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
-      " + variables.holder + " --type=merge -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''.
-      If the operator is down, run: " + "kubectl -n " + request.namespace + " delete
-      scaleguards.autoscale.example.com --all"'
+  - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
+      " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
+      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      --all"'
     name: wayOut
+  - expression: 'oldObject.?spec.?replicas.orValue(1) == 0 ? "idle at 0" : string(oldObject.?spec.?replicas.orValue(1))'
+    name: stored
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: guard
+    app.kubernetes.io/instance: autoscale-operator
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: autoscale-operator
+    app.kubernetes.io/version: v0.1.0
+    helm.sh/chart: autoscale-operator-0.1.0
+  name: autoscale-operator-scaler-guard-scale-memcacheds.cache.example.com
+spec:
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: object.?spec.?replicas.orValue(0) != oldObject.?spec.?replicas.orValue(0)
+      && oldObject.?spec.?replicas.orValue(0) != 0 && object.?spec.?replicas.orValue(0)
+      != 0 && request.userInfo.username != "system:serviceaccount:autoscale-operator-system:scaler"
+      && !request.userInfo.?groups.orValue([]).exists(g, g in ["platform-admins"])
+      && params.spec.held.split("/" + "Memcached.cache.example.com:" + request.name
+      + "=", 2).size() == 2
+    name: foreign-change-of-a-held-count
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector:
+      matchExpressions:
+      - key: kubernetes.io/metadata.name
+        operator: In
+        values:
+        - production
+      - key: kubernetes.io/metadata.name
+        operator: NotIn
+        values:
+        - kube-system
+    resourceRules:
+    - apiGroups:
+      - cache.example.com
+      apiVersions:
+      - '*'
+      operations:
+      - UPDATE
+      resources:
+      - memcacheds/scale
+  paramKind:
+    apiVersion: autoscale.example.com/v1alpha1
+    kind: ScaleGuard
+  validations:
+  - expression: "false"
+    messageExpression: '"AutoScaler " + variables.holder + " holds the replica count
+      of " + variables.workload + ". To scale by hand, " + variables.wayOut'
+    reason: Forbidden
+  variables:
+  - expression: '"Memcached.cache.example.com:" + request.name'
+    name: key
+  - expression: 'variables.key.contains(":") ? variables.key.split(":")[0].split(".")[0]
+      + " " + request.namespace + "/" + variables.key.split(":")[1] : "Deployment
+      " + request.namespace + "/" + variables.key'
+    name: workload
+  - expression: params.spec.held.split("/" + variables.key + "=", 2)[1].split("/",
+      2)[0]
+    name: entry
+  - expression: 'variables.entry == "" ? variables.key : variables.entry'
+    name: holder
+  - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
+      " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
+      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      --all"'
+    name: wayOut
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: guard
+    app.kubernetes.io/instance: autoscale-operator
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: autoscale-operator
+    app.kubernetes.io/version: v0.1.0
+    helm.sh/chart: autoscale-operator-0.1.0
+  name: autoscale-operator-scaler-guard-update-memcacheds.cache.example.com
+spec:
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: 'object.?spec.?nodes.?size.orValue(-1) != oldObject.?spec.?nodes.?size.orValue(-1)
+      && object.?spec.?nodes.?size.orValue(-1) != 0 && oldObject.?spec.?nodes.?size.orValue(-1)
+      >= 0 && !has(object.metadata.deletionTimestamp) && request.userInfo.username
+      != "system:serviceaccount:autoscale-operator-system:scaler" && !request.userInfo.?groups.orValue([]).exists(g,
+      g in ["platform-admins"]) && params.spec.held.split("/Memcached.cache.example.com:"
+      + request.name + (oldObject.?spec.?nodes.?size.orValue(-1) == 0 ? "@idle/" :
+      "="), 2).size() == 2'
+    name: foreign-change-of-a-held-count
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector:
+      matchExpressions:
+      - key: kubernetes.io/metadata.name
+        operator: In
+        values:
+        - production
+      - key: kubernetes.io/metadata.name
+        operator: NotIn
+        values:
+        - kube-system
+    resourceRules:
+    - apiGroups:
+      - cache.example.com
+      apiVersions:
+      - v1
+      operations:
+      - UPDATE
+      resources:
+      - memcacheds
+  paramKind:
+    apiVersion: autoscale.example.com/v1alpha1
+    kind: ScaleGuard
+  validations:
+  - expression: "false"
+    messageExpression: '"AutoScaler " + variables.holder + " holds the replica count
+      of " + variables.workload + (object.?spec.?nodes.?size.orValue(-1) == oldObject.?spec.?nodes.?size.orValue(-1)
+      ? ": it stays " + (oldObject.?spec.?nodes.?size.orValue(-1) == 0 ? "" : "at
+      ") + variables.stored + ", and the rest was applied" : ", which is " + variables.stored
+      + " and would " + (object.?spec.?nodes.?size.orValue(-1) == -1 ? "be removed"
+      : "become " + string(object.?spec.?nodes.?size.orValue(-1)))) + ". Leave nodes.size
+      out of what you apply. To switch autoscaling off, delete the AutoScaler and
+      apply again. " + (oldObject.?spec.?nodes.?size.orValue(-1) == 0 ? "To wake it
+      by hand, run: kubectl -n " + request.namespace + " scale memcacheds.cache.example.com/"
+      + request.name + " --replicas=1" : "To scale by hand, " + variables.wayOut)'
+    reason: Forbidden
+  variables:
+  - expression: '"Memcached.cache.example.com:" + request.name'
+    name: key
+  - expression: 'variables.key.contains(":") ? variables.key.split(":")[0].split(".")[0]
+      + " " + request.namespace + "/" + variables.key.split(":")[1] : "Deployment
+      " + request.namespace + "/" + variables.key'
+    name: workload
+  - expression: params.spec.held.split("/" + variables.key + "=", 2)[1].split("/",
+      2)[0]
+    name: entry
+  - expression: 'variables.entry == "" ? variables.key : variables.entry'
+    name: holder
+  - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
+      " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
+      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      --all"'
+    name: wayOut
+  - expression: 'oldObject.?spec.?nodes.?size.orValue(-1) == 0 ? "idle at 0" : string(oldObject.?spec.?nodes.?size.orValue(-1))'
+    name: stored
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -1355,14 +1546,27 @@ metadata:
 spec:
   failurePolicy: Ignore
   matchConditions:
-  - expression: object.spec.scaleTargetRef.kind == "Deployment" && object.spec.scaleTargetRef.?apiVersion.orValue("").matches("^((apps|extensions)/.*|[^/]*)$")
-      && (request.operation == "CREATE" || !(oldObject.spec.scaleTargetRef.name ==
-      object.spec.scaleTargetRef.name && oldObject.spec.scaleTargetRef.kind == "Deployment"
-      && oldObject.spec.scaleTargetRef.?apiVersion.orValue("").matches("^((apps|extensions)/.*|[^/]*)$")))
+  - expression: '(request.operation == "CREATE" || [oldObject.spec.scaleTargetRef.?apiVersion.orValue("").contains("/")
+      ? oldObject.spec.scaleTargetRef.apiVersion.split("/", 2)[0] : ""].map(group,
+      group in ["", "apps", "extensions"] && oldObject.spec.scaleTargetRef.kind in
+      ["Deployment", "StatefulSet", "ReplicaSet"] ? (oldObject.spec.scaleTargetRef.kind
+      == "Deployment" ? "" : oldObject.spec.scaleTargetRef.kind + ".apps:") : oldObject.spec.scaleTargetRef.kind
+      + (group == "" ? "" : "." + group) + ":")[0] + oldObject.spec.scaleTargetRef.name
+      != [object.spec.scaleTargetRef.?apiVersion.orValue("").contains("/") ? object.spec.scaleTargetRef.apiVersion.split("/",
+      2)[0] : ""].map(group, group in ["", "apps", "extensions"] && object.spec.scaleTargetRef.kind
+      in ["Deployment", "StatefulSet", "ReplicaSet"] ? (object.spec.scaleTargetRef.kind
+      == "Deployment" ? "" : object.spec.scaleTargetRef.kind + ".apps:") : object.spec.scaleTargetRef.kind
+      + (group == "" ? "" : "." + group) + ":")[0] + object.spec.scaleTargetRef.name)
       && request.userInfo.username != "system:serviceaccount:autoscale-operator-system:scaler"
       && !request.userInfo.?groups.orValue([]).exists(g, g in ["platform-admins"])
-      && params.spec.held.contains("/" + object.spec.scaleTargetRef.name + "=")
-    name: new-for-a-held-deployment
+      && params.spec.held.split("/" + [object.spec.scaleTargetRef.?apiVersion.orValue("").contains("/")
+      ? object.spec.scaleTargetRef.apiVersion.split("/", 2)[0] : ""].map(group, group
+      in ["", "apps", "extensions"] && object.spec.scaleTargetRef.kind in ["Deployment",
+      "StatefulSet", "ReplicaSet"] ? (object.spec.scaleTargetRef.kind == "Deployment"
+      ? "" : object.spec.scaleTargetRef.kind + ".apps:") : object.spec.scaleTargetRef.kind
+      + (group == "" ? "" : "." + group) + ":")[0] + object.spec.scaleTargetRef.name
+      + "=", 2).size() == 2'
+    name: new-for-a-held-workload
   matchConstraints:
     matchPolicy: Equivalent
     namespaceSelector:
@@ -1390,23 +1594,36 @@ spec:
     apiVersion: autoscale.example.com/v1alpha1
     kind: ScaleGuard
   validations:
-  - expression: params.spec.held.split("/" + object.spec.scaleTargetRef.name + "<hpa:"
-      + object.metadata.name + "/", 2).size() == 2
+  - expression: params.spec.held.split("/" + variables.key + "<hpa:" + object.metadata.name
+      + "/", 2).size() == 2
     messageExpression: '"spec.scaleTargetRef: AutoScaler " + variables.holder + "
-      holds the replica count of Deployment " + request.namespace + "/" + object.spec.scaleTargetRef.name
-      + ". Two autoscalers of one Deployment would work against each other; to hand
-      it over, delete that AutoScaler, or " + variables.wayOut'
+      holds the replica count of " + variables.workload + ". Two autoscalers of one
+      workload would work against each other. To hand it over, delete that AutoScaler,
+      or " + variables.wayOut'
     reason: Forbidden
   variables:
-  - expression: params.spec.held.split("/" + object.spec.scaleTargetRef.name + "=",
-      2)[1].split("/", 2)[0]
+  - expression: '[object.spec.scaleTargetRef.?apiVersion.orValue("").contains("/")
+      ? object.spec.scaleTargetRef.apiVersion.split("/", 2)[0] : ""].map(group, group
+      in ["", "apps", "extensions"] && object.spec.scaleTargetRef.kind in ["Deployment",
+      "StatefulSet", "ReplicaSet"] ? (object.spec.scaleTargetRef.kind == "Deployment"
+      ? "" : object.spec.scaleTargetRef.kind + ".apps:") : object.spec.scaleTargetRef.kind
+      + (group == "" ? "" : "." + group) + ":")[0] + object.spec.scaleTargetRef.name'
+    name: key
+  - expression: 'variables.key.contains(":") ? variables.key.split(":")[0].split(".")[0]
+      + " " + request.namespace + "/" + variables.key.split(":")[1] : "Deployment
+      " + request.namespace + "/" + variables.key'
+    name: workload
+  - expression: params.spec.held.split("/" + variables.key + "=", 2)[1].split("/",
+      2)[0]
     name: entry
-  - expression: 'variables.entry == "" ? object.spec.scaleTargetRef.name : variables.entry'
+  - expression: 'variables.entry == "" ? variables.key : variables.entry'
     name: holder
-  - expression: '"pause it first: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
-      " + variables.holder + " --type=merge -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''.
-      If the operator is down, run: " + "kubectl -n " + request.namespace + " delete
-      scaleguards.autoscale.example.com --all"'
+  - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
+      " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
+      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      --all"'
     name: wayOut
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -1454,37 +1671,47 @@ spec:
   validations:
   - expression: variables.taken.size() == 0
     messageExpression: '"AutoScaler " + variables.holder + " holds the replica count
-      of Deployment " + request.namespace + "/" + variables.taken[0] + ", which this
-      " + "NightlyScaler" + " targets. Two autoscalers of one Deployment would work
-      against each other; to hand it over, delete that AutoScaler, or " + variables.wayOut'
+      of " + variables.workload + ", which this " + "NightlyScaler" + " targets. Two
+      autoscalers of one workload would work against each other. To hand it over,
+      delete that AutoScaler, or " + variables.wayOut'
     reason: Forbidden
   variables:
-  - expression: |-
-      ([{"apiVersion": "apps/v1", "kind": "Deployment", "name": string(object.spec.deployment)}]) .filter(t, t.kind == "Deployment" && t.?group.orValue(
-        t.?apiVersion.orValue("").contains("/") ? t.apiVersion.split("/", 2)[0] : "") in ["", "apps", "extensions"])
-      .map(t, t.name)
+  - expression: '([{"apiVersion": "apps/v1", "kind": "Deployment", "name": string(object.spec.deployment)}])
+      .map(t, [t.?group.orValue(t.?apiVersion.orValue("").contains("/") ? t.apiVersion.split("/",
+      2)[0] : "")].map(group, group in ["", "apps", "extensions"] && t.kind in ["Deployment",
+      "StatefulSet", "ReplicaSet"] ? (t.kind == "Deployment" ? "" : t.kind + ".apps:")
+      : t.kind + (group == "" ? "" : "." + group) + ":")[0] + t.name)'
     name: targets
-  - expression: |-
-      request.operation == "CREATE" ? [] : [oldObject].map(object, ([{"apiVersion": "apps/v1", "kind": "Deployment", "name": string(object.spec.deployment)}]) .filter(t, t.kind == "Deployment" && t.?group.orValue(
-        t.?apiVersion.orValue("").contains("/") ? t.apiVersion.split("/", 2)[0] : "") in ["", "apps", "extensions"])
-      .map(t, t.name))[0]
+  - expression: 'request.operation == "CREATE" ? [] : [oldObject].map(object, ([{"apiVersion":
+      "apps/v1", "kind": "Deployment", "name": string(object.spec.deployment)}]) .map(t,
+      [t.?group.orValue(t.?apiVersion.orValue("").contains("/") ? t.apiVersion.split("/",
+      2)[0] : "")].map(group, group in ["", "apps", "extensions"] && t.kind in ["Deployment",
+      "StatefulSet", "ReplicaSet"] ? (t.kind == "Deployment" ? "" : t.kind + ".apps:")
+      : t.kind + (group == "" ? "" : "." + group) + ":")[0] + t.name))[0]'
     name: before
-  - expression: variables.targets.filter(name, !(name in variables.before) && params.spec.held.contains("/"
-      + name + "="))
+  - expression: variables.targets.filter(key, !(key in variables.before) && params.spec.held.split("/"
+      + key + "=", 2).size() == 2)
     name: held
-  - expression: variables.held.filter(name, !(params.spec.held.split("/" + name +
-      "<nightlyscalers.scaling.example.com:" + object.metadata.name + "/", 2).size()
-      == 2))
+  - expression: variables.held.filter(key, !(params.spec.held.split("/" + key + "<nightlyscalers.scaling.example.com:"
+      + object.metadata.name + "/", 2).size() == 2))
     name: taken
-  - expression: params.spec.held.split("/" + variables.taken[0] + "=", 2)[1].split("/",
+  - expression: variables.taken[0]
+    name: key
+  - expression: 'variables.key.contains(":") ? variables.key.split(":")[0].split(".")[0]
+      + " " + request.namespace + "/" + variables.key.split(":")[1] : "Deployment
+      " + request.namespace + "/" + variables.key'
+    name: workload
+  - expression: params.spec.held.split("/" + variables.key + "=", 2)[1].split("/",
       2)[0]
     name: entry
-  - expression: 'variables.entry == "" ? variables.taken[0] : variables.entry'
+  - expression: 'variables.entry == "" ? variables.key : variables.entry'
     name: holder
-  - expression: '"pause it first: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
-      " + variables.holder + " --type=merge -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''.
-      If the operator is down, run: " + "kubectl -n " + request.namespace + " delete
-      scaleguards.autoscale.example.com --all"'
+  - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
+      " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
+      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      --all"'
     name: wayOut
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -1530,28 +1757,36 @@ spec:
     kind: ScaleGuard
   validations:
   - expression: variables.returned.size() == 0
-    messageExpression: '"AutoScaler " + variables.holder + " took over Deployment
-      " + request.namespace + "/" + variables.returned[0] + " from this " + "NightlyScaler"
-      + ", and stops scaling it now. Delete one of the two"'
+    messageExpression: '"AutoScaler " + variables.holder + " took over " + variables.workload
+      + " from this " + "NightlyScaler" + ", and stops scaling it now. Delete one
+      of the two"'
   variables:
-  - expression: |-
-      ([{"apiVersion": "apps/v1", "kind": "Deployment", "name": string(object.spec.deployment)}]) .filter(t, t.kind == "Deployment" && t.?group.orValue(
-        t.?apiVersion.orValue("").contains("/") ? t.apiVersion.split("/", 2)[0] : "") in ["", "apps", "extensions"])
-      .map(t, t.name)
+  - expression: '([{"apiVersion": "apps/v1", "kind": "Deployment", "name": string(object.spec.deployment)}])
+      .map(t, [t.?group.orValue(t.?apiVersion.orValue("").contains("/") ? t.apiVersion.split("/",
+      2)[0] : "")].map(group, group in ["", "apps", "extensions"] && t.kind in ["Deployment",
+      "StatefulSet", "ReplicaSet"] ? (t.kind == "Deployment" ? "" : t.kind + ".apps:")
+      : t.kind + (group == "" ? "" : "." + group) + ":")[0] + t.name)'
     name: targets
-  - expression: variables.targets.filter(name, params.spec.held.split("/" + name +
-      "<nightlyscalers.scaling.example.com:" + object.metadata.name + "/", 2).size()
-      == 2)
+  - expression: variables.targets.filter(key, params.spec.held.split("/" + key + "<nightlyscalers.scaling.example.com:"
+      + object.metadata.name + "/", 2).size() == 2)
     name: returned
-  - expression: params.spec.held.split("/" + variables.returned[0] + "=", 2)[1].split("/",
+  - expression: variables.returned[0]
+    name: key
+  - expression: 'variables.key.contains(":") ? variables.key.split(":")[0].split(".")[0]
+      + " " + request.namespace + "/" + variables.key.split(":")[1] : "Deployment
+      " + request.namespace + "/" + variables.key'
+    name: workload
+  - expression: params.spec.held.split("/" + variables.key + "=", 2)[1].split("/",
       2)[0]
     name: entry
-  - expression: 'variables.entry == "" ? variables.returned[0] : variables.entry'
+  - expression: 'variables.entry == "" ? variables.key : variables.entry'
     name: holder
-  - expression: '"pause it first: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
-      " + variables.holder + " --type=merge -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''.
-      If the operator is down, run: " + "kubectl -n " + request.namespace + " delete
-      scaleguards.autoscale.example.com --all"'
+  - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
+      " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
+      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      --all"'
     name: wayOut
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -1596,9 +1831,9 @@ spec:
   validations:
   - expression: "false"
     messageExpression: '"only the operator writes a " + request.kind.kind + ": it
-      follows from the AutoScalers of the namespace. " + "To set the count of a Deployment
-      by hand, pause its AutoScaler; to free the Deployment, delete the AutoScaler;
-      should the operator be down, open the guard: " + "kubectl -n " + request.namespace
+      is derived from the AutoScalers of the namespace. " + "To set the count of a
+      workload by hand, pause its AutoScaler. To free the workload, delete the AutoScaler.
+      If the operator is down, open the guard: " + "kubectl -n " + request.namespace
       + " delete scaleguards.autoscale.example.com --all"'
     reason: Forbidden
 ---
@@ -1638,6 +1873,46 @@ spec:
     parameterNotFoundAction: Allow
     selector: {}
   policyName: autoscale-operator-scaler-guard-deployments
+  validationActions:
+  - Deny
+  - Audit
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: guard
+    app.kubernetes.io/instance: autoscale-operator
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: autoscale-operator
+    app.kubernetes.io/version: v0.1.0
+    helm.sh/chart: autoscale-operator-0.1.0
+  name: autoscale-operator-scaler-guard-scale-memcacheds.cache.example.com
+spec:
+  paramRef:
+    parameterNotFoundAction: Allow
+    selector: {}
+  policyName: autoscale-operator-scaler-guard-scale-memcacheds.cache.example.com
+  validationActions:
+  - Warn
+  - Audit
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: guard
+    app.kubernetes.io/instance: autoscale-operator
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: autoscale-operator
+    app.kubernetes.io/version: v0.1.0
+    helm.sh/chart: autoscale-operator-0.1.0
+  name: autoscale-operator-scaler-guard-update-memcacheds.cache.example.com
+spec:
+  paramRef:
+    parameterNotFoundAction: Allow
+    selector: {}
+  policyName: autoscale-operator-scaler-guard-update-memcacheds.cache.example.com
   validationActions:
   - Deny
   - Audit

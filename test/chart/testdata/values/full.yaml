@@ -98,6 +98,11 @@ config:
       basic_auth:
         username_file: prometheus/username
         password_file: prometheus/password
+  targetKinds:
+    - apiVersion: cache.example.com/v1
+      kind: Memcached
+      resource: memcacheds
+      replicasPath: .spec.nodes.size
   metricsAPIs:
     custom: true
     external: true
