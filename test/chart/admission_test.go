@@ -124,6 +124,8 @@ func TestModesOfTheGuard(t *testing.T) {
 		"scaledobjects.keda.sh": {deny, audit}, "watermarkpodautoscalers.datadoghq.com": {deny, audit}, "bindings": {deny, audit},
 		"horizontalpodautoscalers-predecessor": {warn, audit}, "scaledobjects.keda.sh-predecessor": {warn, audit},
 		"watermarkpodautoscalers.datadoghq.com-predecessor": {warn, audit},
+		"datadogpodautoscalers.datadoghq.com":               {deny, audit}, "datadogpodautoscalers.datadoghq.com-predecessor": {warn, audit},
+		"rollouts.argoproj.io": {deny, audit}, "rollouts.argoproj.io-predecessor": {warn, audit},
 	}
 	t.Run("Preserve replaces the count and warns", func(t *testing.T) {
 		got, mutating := guard(t, render(t))

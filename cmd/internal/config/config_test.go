@@ -13,6 +13,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/webhook/rules"
 )
 
@@ -53,6 +54,7 @@ func TestTheOperatorStartsWithTheChartsConfiguration(t *testing.T) {
 	c.Endpoints, c.Managers = nil, joined(c.Managers)
 	want := Default()
 	want.Managers, want.Rules = joined(want.Managers), []rules.Config{}
+	want.TargetKinds = []workload.Kind{}
 	assert.Equal(t, want, c, "the chart has the defaults of the program")
 }
 
