@@ -250,7 +250,7 @@ bench-pods: ## Compare the operator with Kubernetes' HPA controller on 2,000 wor
 	@WORKLOADS=$(WORKLOADS) $(GO) test -tags=perf -timeout=30m -count=1 -v -run 'TestPods$$' ./test/perf
 
 .PHONY: scoreboard
-scoreboard: ## Compare the policy with Kubernetes' HPA, and write docs/scoreboard.md. TRACES=folder replays recorded loads.
+scoreboard: ## Compare recommended settings and the forecast with a tuned HPA. TRACES=folder writes docs/scoreboard.md from recorded loads.
 	@$(GO) run ./test/scoreboard --traces='$(TRACES)'
 
 .PHONY: bench
