@@ -159,6 +159,11 @@ linters:
             - example.com/platform/autoscale-operator/expr$
           deny:
             - {pkg: example.com/platform/autoscale-operator/, desc: "binding knows the api and expr, nothing else of ours"}
+        workload-kinds:
+          list-mode: lax
+          files: ["!${config-path}/binding/workload/**", "!${config-path}/test/**", "!$test"]
+          deny:
+            - {pkg: k8s.io/api/apps/v1, desc: "only binding/workload knows the kinds of workloads"}
         expr:
           list-mode: strict
           files: ["${config-path}/expr/**", "!$test"]

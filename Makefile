@@ -29,6 +29,8 @@ FLEET_POLLS ?= 12
 BURST ?= 10000
 # Workloads of bench-pods, a multiple of 20.
 WORKLOADS ?= 2000
+# HPAs of bench-recommend.
+HPAS ?= 200
 # A folder with recorded loads for the scoreboard.
 TRACES ?=
 # The chart's values, as a file. By default `make run` expects Prometheus at 127.0.0.1:9090.
@@ -203,7 +205,7 @@ test-apiserver: ## Install, claim, guard, scale and deploy on another Kubernetes
 	$(if $(APISERVER),,$(error set APISERVER to the path of a kube-apiserver binary))
 	@'$(abspath $(APISERVER))' --version
 	@AUTOSCALE_OPERATOR_APISERVER='$(abspath $(APISERVER))' $(GO) test -tags=integration -timeout=20m -count=1 \
-		-run='^(TestInstall|TestEachToolReleasesWhatAnAutoScalerHolds)$$' ./test/upgrade ./test/releases
+		-run='^(TestInstall|TestEachToolReleasesWhatAnAutoScalerHolds|TestGuardOfKinds)$$' ./test/upgrade ./test/releases ./test/integration
 
 .PHONY: test-upgrade
 test-upgrade: ## Install each released commit with Helm, upgrade it to the checkout and roll it back.
@@ -248,6 +250,14 @@ bench-burst: ## Measure the decision lag of running AutoScalers while many are c
 .PHONY: bench-pods
 bench-pods: ## Compare the operator with Kubernetes' HPA controller on 2,000 workloads that scale on CPU. WORKLOADS=2000.
 	@WORKLOADS=$(WORKLOADS) $(GO) test -tags=perf -timeout=30m -count=1 -v -run 'TestPods$$' ./test/perf
+
+.PHONY: bench-recommend
+bench-recommend: ## Measure kubectl autoscaler recommend on HPAs with 14 days of history in a real Prometheus. HPAS=200.
+	@HPAS=$(HPAS) $(GO) test -tags=perf -timeout=60m -count=1 -v -run 'TestRecommend$$' ./test/perf
+
+.PHONY: bench-savings
+bench-savings: ## Check what recommended settings save on the recorded loads in TRACES=folder.
+	@$(GO) run ./test/scoreboard --check --traces='$(TRACES)'
 
 .PHONY: scoreboard
 scoreboard: ## Compare recommended settings and the forecast with a tuned HPA. TRACES=folder writes docs/scoreboard.md from recorded loads.

@@ -59,7 +59,8 @@ Standard object metadata.
 {{- else if regexMatch "^(Minimum|Maximum): [0-9.]+e[+][0-9]+$" (trim .) -}}
 {{- $bound := splitList ": " (trim .) -}}
 {{- $rules = append $rules (printf "%s: %.0f" (first $bound) (float64 (last $bound))) -}}
-{{- else if not (hasPrefix "Optional" .) }}{{ $rules = append $rules (markdownRenderFieldDoc . | trim) }}{{ end -}}
+{{- else if hasPrefix "XIntOrString" . }}{{ $rules = append $rules "integer or string" -}}
+{{- else if not (or (hasPrefix "Optional" .) (eq (trim .) "Type:")) }}{{ $rules = append $rules (markdownRenderFieldDoc . | trim) }}{{ end -}}
 {{- end -}}
 {{ $rules | join "<br />" | replace "\\{" "{" | replace "\\}" "}" }}
 {{- end -}}
