@@ -1,5 +1,5 @@
 # given: deployment, profile
-# expect: spec.targetRef.apiVersion: Unsupported value: "extensions/v1beta1": supported values: "apps/v1"
+# expect: spec.targetRef.kind: Invalid value: is required with an apiVersion other than apps/v1
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

@@ -1,5 +1,6 @@
 # given: deployment, profile
-# expect: x: y
+# expect: spec.targetRef.apiVersion: Too long: may not be more than 317 bytes
+# expect: spec.targetRef.kind: Too long: may not be more than 63 bytes
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

@@ -1,5 +1,5 @@
 # given: deployment, profile
-# expect: x: y
+# expect: spec.metrics[0].activationThreshold: Too long: may not be more than 21 bytes
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

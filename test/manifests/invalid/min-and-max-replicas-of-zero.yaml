@@ -1,5 +1,4 @@
 # given: deployment, profile
-# expect: spec.minReplicas: Invalid value: 0: spec.minReplicas in body should be greater than or equal to 1
 # expect: spec.maxReplicas: Invalid value: 0: spec.maxReplicas in body should be greater than or equal to 1
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler

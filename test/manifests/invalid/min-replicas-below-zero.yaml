@@ -1,5 +1,5 @@
 # given: deployment, profile
-# expect: x: y
+# expect: spec.minReplicas: Invalid value: -1: spec.minReplicas in body should be greater than or equal to 0
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

@@ -1,5 +1,7 @@
 # given: deployment, profile
-# expect: x: y
+# expect: spec.scaleToZero.cooldownSeconds: Invalid value: 86401: spec.scaleToZero.cooldownSeconds in body should be less than or equal to 86400
+# expect: spec.scaleToZero.minActiveReplicas: Invalid value: 100001: spec.scaleToZero.minActiveReplicas in body should be less than or equal to 100000
+# expect: spec.scaleToZero.minActiveReplicas: Invalid value: minActiveReplicas must be at most maxReplicas
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

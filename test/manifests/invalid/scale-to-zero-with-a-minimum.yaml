@@ -1,5 +1,5 @@
 # given: deployment, profile
-# expect: x: y
+# expect: spec.scaleToZero: Invalid value: needs minReplicas: 0; set that, or leave this out
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:
