@@ -81,7 +81,7 @@ func (p *Policy) Decide(at time.Time, current, ready int32, load []Load) (Decisi
 		return Decision{}, err
 	}
 	d, o := &p.decision, &p.observation
-	o.Now, o.Current = at, current
+	o.Now, o.Current, o.Idle = at, current, true // nobody else scales a simulated workload to 0
 	for i := range o.Samples {
 		o.Samples[i] = p.sample(i, at, current, ready, &load[p.metrics[i]])
 		if p.past != nil {
@@ -133,6 +133,7 @@ func (p *Policy) refresh(now time.Time) error {
 func (p *Policy) sample(i int, at time.Time, current, ready int32, load *Load) scaling.Sample {
 	if !load.Failed {
 		p.lastResults[i] = queryResult{p.newSample(i, current, ready, load), at}
+		p.lastResults[i].sample.At = at
 		return p.lastResults[i].sample
 	}
 	maxAge := cmp.Or(p.autoscaler.Spec.Metrics[i].MaxAgeSeconds, v1alpha1.DefaultMaxAgeSeconds)
