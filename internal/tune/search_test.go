@@ -107,6 +107,24 @@ func TestSearch(t *testing.T) {
 		assert.Equal(t, &autoscalingv2.HorizontalPodAutoscalerBehavior{}, w.HPA.Behavior, "the input is not modified")
 	})
 
+	t.Run("lets a ScaledObject go on scaling to zero", func(t *testing.T) {
+		mornings := func(since time.Duration) float64 {
+			if since%day < 6*time.Hour {
+				return 600
+			}
+			return 0
+		}
+		w := onProfile(workload(mornings, 7*day), totalProfile)
+		w.HPA, w.Metrics[0].Capacity = &tune.HPA{}, 100
+		w.AutoScaler.Spec.MinReplicas, w.AutoScaler.Spec.Metrics[0].ActivationThreshold = 0, "0"
+		r := search(t, w, tune.Options{})
+		assert.InDelta(t, 2.5, r.Today.Later.MeanReplicas(), 0.1, "10 replicas for a quarter of the day")
+		for _, c := range slices.Concat(r.HPA.Candidates, r.AutoScaler.Candidates) {
+			assert.Zero(t, c.Settings.MinReplicas)
+		}
+		assert.Positive(t, r.AutoScaler.Later.Saving(r.Today.Later))
+	})
+
 	t.Run("shows the later day with the longest shortage", func(t *testing.T) {
 		spike := func(since time.Duration) float64 {
 			if since/time.Hour == 8*24+5 {

@@ -29,6 +29,7 @@ func (e *extremes) add(now time.Time, proposed int32, choose func(a, b int32) in
 	for len(kept) > 0 && choose(kept[len(kept)-1].replicas, proposed) == proposed {
 		kept = kept[:len(kept)-1]
 	}
-	*e = append(kept, recommendation{proposed, now})
-	return (*e)[0].replicas
+	kept = append(kept, recommendation{proposed, now})
+	*e = kept
+	return kept[0].replicas
 }
