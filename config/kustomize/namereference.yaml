@@ -14,6 +14,18 @@ nameReference:
   - group: autoscale.example.com
     kind: AutoScaler
     path: spec/targetRef/name
+- group: apps
+  kind: StatefulSet
+  fieldSpecs:
+  - group: autoscale.example.com
+    kind: AutoScaler
+    path: spec/targetRef/name
+- group: argoproj.io
+  kind: Rollout
+  fieldSpecs:
+  - group: autoscale.example.com
+    kind: AutoScaler
+    path: spec/targetRef/name
 - group: autoscale.example.com
   kind: MetricProfile
   fieldSpecs:

@@ -91,13 +91,16 @@ func TestHandover(t *testing.T) {
 	t.Run("converts a namespace or the cluster, and reports the rest", func(t *testing.T) {
 		stateful := builders.HPA(c.namespace, "db", "db")
 		stateful.Spec.ScaleTargetRef.Kind = "StatefulSet"
-		c.create(stateful)
+		unscalable := builders.HPA(c.namespace, "agent", "agent")
+		unscalable.Spec.ScaleTargetRef.Kind = "DaemonSet"
+		c.create(stateful, unscalable)
 
 		for _, scope := range []string{"--all", "-A"} {
 			result := c.plugin(reader, "handover", scope)
 			assert.Equal(t, 1, result.code)
-			assert.Equal(t, 2, strings.Count(result.out, "# From HorizontalPodAutoscaler "+c.namespace+"/"))
-			assert.Contains(t, result.err, c.namespace+`/db: it scales StatefulSet "db"`)
+			assert.Equal(t, 3, strings.Count(result.out, "# From HorizontalPodAutoscaler "+c.namespace+"/"))
+			assert.Contains(t, result.err, "config.targetKinds needs the entry {apiVersion: apps/v1, kind: StatefulSet}")
+			assert.Contains(t, result.err, c.namespace+`/agent: spec.scaleTargetRef has the kind "DaemonSet"`)
 		}
 	})
 }

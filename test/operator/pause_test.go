@@ -28,12 +28,12 @@ func TestPause(t *testing.T) {
 	}
 
 	t.Run("sets a count through the guard, with an end and a reason", func(t *testing.T) {
-		paused := c.plugin(onCall, "pause", "web", "--for=2h", "--replicas=12", `--reason=INC-1 "db"`)
+		paused := c.plugin(onCall, "pause", "web", "--for=1d2h", "--replicas=12", `--reason=INC-1 "db"`)
 		require.Zero(t, paused.code, paused.err)
 		assert.Contains(t, paused.out, "is scaled to 12")
 		assert.EqualValues(t, 12, c.replicas("web"))
 		assert.Equal(t, `INC-1 "db"`, spec().PauseReason)
-		assert.WithinDuration(t, time.Now().Add(2*time.Hour), spec().PausedUntil.Time, 5*time.Minute)
+		assert.WithinDuration(t, time.Now().Add(26*time.Hour), spec().PausedUntil.Time, 5*time.Minute)
 	})
 	t.Run("leaves nothing of an earlier pause", func(t *testing.T) {
 		require.Zero(t, c.plugin(onCall, "pause", "autoscaler/web").code)
@@ -44,6 +44,11 @@ func TestPause(t *testing.T) {
 	t.Run("ends with resume", func(t *testing.T) {
 		require.Zero(t, c.plugin(onCall, "resume", "web").code)
 		c.awaitReplicas("web", 4, "resumed")
+	})
+	t.Run("says so if there is nothing to resume", func(t *testing.T) {
+		resumed := c.plugin(onCall, "resume", "web")
+		assert.Zero(t, resumed.code)
+		assert.Contains(t, resumed.out, "is not paused")
 	})
 	t.Run("changes nothing on bad input", func(t *testing.T) {
 		c.create(c.autoscaler("trial").Target("web").DryRun().Obj())

@@ -117,13 +117,13 @@ func TestThePluginShowsWhoOwnsAndWhy(t *testing.T) {
 		}
 		result = c.plugin(c.userWith("blind", "list deployments.apps", "list horizontalpodautoscalers.autoscaling", "list autoscalers.autoscale.example.com"), "audit")
 		assert.Equal(t, 2, result.code)
-		assert.Contains(t, result.out, "whether AutoScaler web holds it cannot be read")
+		assert.Contains(t, result.out, "AutoScaler web may hold it, but the ScaleBindings cannot be read")
 
 		result = c.plugin(c.userWith("narrow", "get autoscalers.autoscale.example.com"), "explain", "web")
 		assert.Zero(t, result.code)
 		assert.Regexp(t, `Count +cannot be read: deployments\.apps "web" is forbidden`, result.out)
 		assert.Regexp(t, `Owner +cannot be read: scalebindings\..* is forbidden`, result.out)
-		assert.Regexp(t, `Next +unknown: you may not read MetricProfile`, result.out)
+		assert.Regexp(t, `Next +unknown: you are not allowed to read MetricProfile`, result.out)
 		assert.Contains(t, result.out, "The last decision")
 	})
 	t.Run("explain", func(t *testing.T) {
@@ -134,12 +134,12 @@ func TestThePluginShowsWhoOwnsAndWhy(t *testing.T) {
 		assert.Contains(t, result.out, "nothing, unless the load changes")
 		result = c.plugin(reader, "explain")
 		assert.Equal(t, 2, result.code)
-		assert.Contains(t, result.err, "NAME is missing: specify an AutoScaler, as in kubectl autoscaler explain web; in namespace "+c.namespace+" there is web")
+		assert.Contains(t, result.err, "NAME is missing: specify an AutoScaler, as in kubectl autoscaler explain web; namespace "+c.namespace+" has web")
 	})
 	t.Run("a claim that waits", func(t *testing.T) {
 		c.create(builders.Deployment(c.namespace, "pay", 2), builders.HPA(c.namespace, "pay", "pay"), c.autoscaler("pay").ClaimPolicy(v1alpha1.ClaimWait).Obj())
 		c.awaitReason("pay", v1alpha1.ConditionBound, "False WaitingForRelease", "it waits")
-		assert.Regexp(t, `Owner +claimed by this AutoScaler, which waits for HorizontalPodAutoscaler/pay to go \(epoch 1\)`, c.plugin(reader, "explain", "asc/pay").out)
+		assert.Regexp(t, `Owner +claimed by this AutoScaler, which is waiting for HorizontalPodAutoscaler/pay to be deleted \(epoch 1\)`, c.plugin(reader, "explain", "asc/pay").out)
 		assert.Regexp(t, `pay +2 +managed +HorizontalPodAutoscaler/pay +1 +Open .* AutoScaler pay is waiting`, c.plugin(reader, "audit").out)
 	})
 	t.Run("completion", func(t *testing.T) {

@@ -1,4 +1,4 @@
-// Package audit reports the owner of each Deployment's replica count. It is read-only.
+// Package audit reports the owner of each workload's replica count. It is read-only.
 package audit
 
 import (
@@ -13,22 +13,26 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"example.com/platform/autoscale-operator/binding"
-	"example.com/platform/autoscale-operator/cmd/internal/config"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/installation"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/kube"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/validate"
 )
 
-const long = `Show the owner and the last writer of each Deployment's replica count. Contested
-Deployments are listed first. The command is read-only.
+const long = `Show the owner and the last writer of each workload's replica count. Contested workloads are
+listed first. The command is read-only.
+
+It lists all Deployments, all workloads of the kinds that --config enables, and any other
+workload that an AutoScaler or another replica manager targets.
 
   contested   it has several owners, or another writer overrides the owner
   unowned     no autoscaler manages it
   unknown     no owner was found, but some kinds could not be listed
-  pending     an AutoScaler has claimed it and may not write yet
+  pending     an AutoScaler has claimed it, but cannot scale it yet
   managed     an HPA or another replica manager owns it; an AutoScaler may be waiting
   held        an AutoScaler owns it
 
-Write times come from the managedFields that own spec.replicas. The API server records no
+Write times come from the managedFields that own the count. The API server records no
 time for writes to the scale subresource (an HPA, kubectl scale). A reverted write is shown
 for 15 minutes, while it is in the AutoScaler's status.`
 
@@ -38,7 +42,7 @@ const example = `  # This namespace
   # Everything, for a spreadsheet
   kubectl autoscaler audit -A -o csv > replicas.csv
 
-  # In a pipeline: fail if a Deployment has several owners, or none
+  # In a pipeline: fail if a workload has several owners, or none
   kubectl autoscaler audit -n production -l team=shop --fail-on contested,unowned`
 
 type options struct {
@@ -57,7 +61,7 @@ func Command(streams cli.Streams) *cobra.Command {
 	o := &options{streams: streams, now: time.Now}
 	c := &cobra.Command{
 		Use:     "audit",
-		Short:   "Show the owner of each Deployment's replica count",
+		Short:   "Show the owner of each workload's replica count",
 		Long:    long,
 		Example: example,
 		Args:    cobra.NoArgs,
@@ -65,9 +69,9 @@ func Command(streams cli.Streams) *cobra.Command {
 	}
 	flags := c.Flags()
 	o.kube.AddAll(flags)
-	flags.StringVarP(&o.selector, "selector", "l", "", "Label selector for the Deployments, such as app=web.")
+	flags.StringVarP(&o.selector, "selector", "l", "", "Label selector for the workloads, such as app=web.")
 	flags.StringVarP(&o.output, "output", "o", "", "Output format: wide, json or csv. Defaults to a table.")
-	flags.StringVar(&o.config, "config", "", "The operator's configuration file, for its registered replica managers. Defaults to KEDA and Datadog.")
+	flags.StringVar(&o.config, "config", "", "Helm values of the operator's chart, or its configuration file, for the enabled kinds and the replica managers. Defaults to Deployments and the built-in managers.")
 	flags.BoolVar(&o.noHeaders, "no-headers", false, "Do not print column headers.")
 	flags.StringSliceVar(&o.failOn, "fail-on", nil, "States that cause exit status 1: "+stateNames()+".")
 	_ = c.RegisterFlagCompletionFunc("fail-on", completeStates) // fails only for an unknown flag
@@ -128,6 +132,9 @@ func (o *options) run(ctx context.Context) error {
 	if c.crdsMissing {
 		fmt.Fprintln(o.streams.Err, "the cluster has no AutoScalers: the operator's CRDs are not installed there (see docs/install.md)")
 	}
+	for _, err := range c.skipped {
+		fmt.Fprintln(o.streams.Err, "warning: some workloads of other autoscalers are left out:", cli.Escape(err.Error()))
+	}
 	if err := format(o.streams.Out, entries, o.now(), !o.noHeaders); err != nil {
 		return err
 	}
@@ -135,23 +142,23 @@ func (o *options) run(ctx context.Context) error {
 }
 
 func (o *options) collector() (*collector, error) {
-	registered := binding.DefaultManagers()
-	if o.config != "" {
-		c, err := config.Load(o.config)
-		if err != nil {
-			return nil, fmt.Errorf("--config: %w", err)
-		}
-		registered = c.Managers
+	in, err := installation.Read(o.config)
+	if err != nil {
+		return nil, fmt.Errorf("--config: %w", err)
 	}
-	reader, err := o.kube.Client()
+	config, err := validate.Config(in)
+	if err != nil {
+		return nil, fmt.Errorf("--config: %w", err)
+	}
+	c, err := o.kube.Client()
 	if err != nil {
 		return nil, err
 	}
-	managers, err := binding.NewManagers(binding.ManagersOptions{Live: reader, Registered: registered})
+	managers, err := binding.NewManagers(binding.ManagersOptions{Live: c, Registered: config.Managers})
 	if err != nil {
 		return nil, err
 	}
-	return &collector{reader: reader, managers: managers}, nil
+	return &collector{client: c, managers: managers, kinds: config.Kinds()}, nil
 }
 
 // summarize prints the summary and returns the error that sets the exit code. An incomplete audit fails.

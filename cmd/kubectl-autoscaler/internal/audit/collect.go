@@ -5,21 +5,23 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 
-	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/tools/pager"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/targets"
 )
 
 type managerLister interface {
@@ -27,31 +29,44 @@ type managerLister interface {
 }
 
 type collector struct {
-	reader   client.Reader
+	client   client.Client
 	managers managerLister
+	// kinds are listed in full. Of any other kind, only the objects that something targets are audited.
+	kinds workload.Kinds
+
 	// crdsMissing is true if the operator's CRDs are not installed.
 	crdsMissing bool
+	// skipped has an error for each unreadable kind that only other replica managers target. Those are outside the
+	// operator's scope, so the audit is complete without them.
+	skipped []error
 }
 
-// collect returns an entry for each Deployment in namespace ("" for all). If some kinds could not be listed,
+// targetID identifies a workload in a cluster.
+type targetID struct {
+	namespace string
+	key       workload.Key
+}
+
+// collect returns an entry for each workload in namespace ("" for all). If some kinds could not be listed,
 // partial is set and the entries are incomplete.
 func (c *collector) collect(ctx context.Context, namespace string, selector labels.Selector) (entries []Entry, partial, err error) {
-	deployments, err := list(ctx, c.reader, func(l *appsv1.DeploymentList) []appsv1.Deployment { return l.Items }, deploymentOf,
-		client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selector})
+	scope := []client.ListOption{client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selector}}
+	found, err := c.listKind(ctx, workload.Deployment, nil, scope)
 	if err != nil {
 		return nil, nil, fmt.Errorf("list Deployments: %w", err)
 	}
-	if len(deployments) == 0 && namespace != "" {
+	if len(found) == 0 && namespace != "" {
 		if err := c.checkNamespace(ctx, namespace); err != nil {
 			return nil, nil, err
 		}
 	}
-	known, bindingsUnknown, partial := c.gatherFacts(ctx, namespace)
-	for _, d := range deployments {
-		f := known[d.NamespacedName]
-		f.deployment, f.bindingsUnknown = d, bindingsUnknown
+	known, bindingsUnknown, ownersErr := c.gatherFacts(ctx, namespace)
+	others, othersErr := c.listOtherKinds(ctx, known, scope)
+	for _, t := range append(found, others...) {
+		f := known[t.targetID]
+		f.target, f.bindingsUnknown = t, bindingsUnknown
 		e := newEntry(&f)
-		if e.State == Unowned && partial != nil {
+		if e.State == Unowned && ownersErr != nil {
 			e.State = Unknown
 		}
 		entries = append(entries, e)
@@ -59,16 +74,65 @@ func (c *collector) collect(ctx context.Context, namespace string, selector labe
 	slices.SortFunc(entries, func(a, b Entry) int {
 		return cmp.Or(
 			cmp.Compare(slices.Index(states, a.State), slices.Index(states, b.State)),
-			cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Deployment, b.Deployment),
+			cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.APIVersion, b.APIVersion),
 		)
 	})
-	return entries, partial, nil
+	return entries, errors.Join(ownersErr, othersErr), nil
+}
+
+// listOtherKinds returns the workloads that are not Deployments.
+func (c *collector) listOtherKinds(ctx context.Context, known map[targetID]facts, scope []client.ListOption) ([]*target, error) {
+	var all []*target
+	var errs []error
+	for _, kind := range c.kinds.Others() {
+		found, err := c.listKind(ctx, kind, nil, scope)
+		all, errs = append(all, found...), append(errs, listError(kind.GroupResource().String(), err))
+	}
+	hasAutoScaler := map[schema.GroupKind]bool{}
+	for id, f := range known {
+		groupKind := id.key.GroupKind()
+		if _, isListed := c.kinds.Find(groupKind); !isListed {
+			hasAutoScaler[groupKind] = hasAutoScaler[groupKind] || len(f.autoscalers) > 0
+		}
+	}
+	byName := func(a, b schema.GroupKind) int { return cmp.Compare(a.String(), b.String()) }
+	for _, groupKind := range slices.SortedFunc(maps.Keys(hasAutoScaler), byName) {
+		found, err := c.listTargeted(ctx, groupKind, known, scope)
+		all = append(all, found...)
+		if err = listError("the kind "+groupKind.String(), err); hasAutoScaler[groupKind] {
+			errs = append(errs, err)
+		} else if err != nil {
+			c.skipped = append(c.skipped, err)
+		}
+	}
+	return all, errors.Join(errs...)
+}
+
+func (c *collector) listTargeted(ctx context.Context, groupKind schema.GroupKind, known map[targetID]facts, scope []client.ListOption) ([]*target, error) {
+	kind, err := targets.Discover(ctx, c.client, groupKind)
+	if err != nil {
+		return nil, err
+	}
+	return c.listKind(ctx, kind, known, scope)
+}
+
+// listKind returns the workloads of a kind. If only is not nil, it leaves out those that are not in it.
+func (c *collector) listKind(ctx context.Context, kind workload.Kind, only map[targetID]facts, scope []client.ListOption) ([]*target, error) {
+	found, err := list(ctx, c.client, kind.NewList, func(obj client.Object) *target {
+		if _, isTargeted := only[targetID{obj.GetNamespace(), kind.Key(obj.GetName())}]; only != nil && !isTargeted {
+			return nil
+		}
+		w, _ := kind.View(obj) // the list is of this kind
+		countErr := targets.FillCount(ctx, c.client, w)
+		return newTarget(w, countErr)
+	}, scope...)
+	return slices.DeleteFunc(found, func(t *target) bool { return t == nil }), err
 }
 
 // checkNamespace fails if the namespace does not exist, because a list in it succeeds anyway. The check is skipped if
 // the user may not get namespaces.
 func (c *collector) checkNamespace(ctx context.Context, namespace string) error {
-	err := c.reader.Get(ctx, client.ObjectKey{Name: namespace}, &corev1.Namespace{})
+	err := c.client.Get(ctx, client.ObjectKey{Name: namespace}, &corev1.Namespace{})
 	switch {
 	case apierrors.IsNotFound(err):
 		return fmt.Errorf("there is no namespace %s", namespace)
@@ -78,28 +142,28 @@ func (c *collector) checkNamespace(ctx context.Context, namespace string) error 
 	return err
 }
 
-// gatherFacts groups ScaleBindings, AutoScalers and replica managers by their target Deployment.
-func (c *collector) gatherFacts(ctx context.Context, namespace string) (known map[types.NamespacedName]facts, bindingsUnknown bool, partial error) {
-	known = map[types.NamespacedName]facts{}
-	add := func(namespace, name string, change func(*facts)) {
-		key := types.NamespacedName{Namespace: namespace, Name: name}
-		f := known[key]
+// gatherFacts groups ScaleBindings, AutoScalers and replica managers by their target.
+func (c *collector) gatherFacts(ctx context.Context, namespace string) (known map[targetID]facts, bindingsUnknown bool, partial error) {
+	known = map[targetID]facts{}
+	add := func(namespace string, key workload.Key, change func(*facts)) {
+		id := targetID{namespace, key}
+		f := known[id]
 		change(&f)
-		known[key] = f
+		known[id] = f
 	}
-	bindings, err := list(ctx, c.reader, func(l *v1alpha1.ScaleBindingList) []v1alpha1.ScaleBinding { return l.Items }, trimBinding, client.InNamespace(namespace))
+	bindings, err := list(ctx, c.client, func() client.ObjectList { return &v1alpha1.ScaleBindingList{} }, trimBinding, client.InNamespace(namespace))
 	bindingsErr := listError("ScaleBindings", err)
 	for _, b := range bindings {
-		add(b.Namespace, b.Name, func(f *facts) { f.binding = b })
+		add(b.Namespace, workload.KeyOf(b.Spec.TargetRef), func(f *facts) { f.binding = b })
 	}
-	autoscalers, err := list(ctx, c.reader, func(l *v1alpha1.AutoScalerList) []v1alpha1.AutoScaler { return l.Items }, trimAutoScaler, client.InNamespace(namespace))
+	autoscalers, err := list(ctx, c.client, func() client.ObjectList { return &v1alpha1.AutoScalerList{} }, trimAutoScaler, client.InNamespace(namespace))
 	autoscalersErr := listError("AutoScalers", err)
 	c.crdsMissing = err != nil && autoscalersErr == nil
 	for _, a := range autoscalers {
-		add(a.Namespace, a.Spec.TargetRef.Name, func(f *facts) { f.autoscalers = append(f.autoscalers, a) })
+		add(a.Namespace, workload.KeyOf(a.Spec.TargetRef), func(f *facts) { f.autoscalers = append(f.autoscalers, a) })
 	}
 	managers := c.managers.EachLive(ctx, namespace, func(m *binding.ManagerError) {
-		add(m.Namespace, m.Target, func(f *facts) { f.managers = append(f.managers, m) })
+		add(m.Namespace, workload.Key(m.Target), func(f *facts) { f.managers = append(f.managers, m) })
 	})
 	return known, bindingsErr != nil, errors.Join(bindingsErr, autoscalersErr, managers)
 }
@@ -128,24 +192,21 @@ func trimAutoScaler(a *v1alpha1.AutoScaler) *v1alpha1.AutoScaler {
 
 // list reads in pages and retains only the result of keep. It falls back to a full list if the continue token
 // expires.
-func list[L, O, K any, P interface {
-	*L
-	client.ObjectList
-}](ctx context.Context, reader client.Reader, items func(*L) []O, keep func(*O) K, options ...client.ListOption) ([]K, error) {
+func list[O runtime.Object, K any](ctx context.Context, reader client.Reader, newList func() client.ObjectList, keep func(O) K, options ...client.ListOption) ([]K, error) {
 	var kept []K
 	_, _, err := pager.New(func(ctx context.Context, page metav1.ListOptions) (runtime.Object, error) {
 		if page.Continue == "" {
 			kept = nil
 		}
-		l := P(new(L))
+		l := newList()
 		if err := reader.List(ctx, l, append(slices.Clip(options), client.Limit(page.Limit), client.Continue(page.Continue))...); err != nil {
 			return nil, err
 		}
-		of := items(l)
-		for i := range of {
-			kept = append(kept, keep(&of[i]))
-		}
-		return &metav1.PartialObjectMetadataList{ListMeta: metav1.ListMeta{Continue: l.GetContinue()}}, nil // the pager needs only the token
+		err := meta.EachListItem(l, func(item runtime.Object) error {
+			kept = append(kept, keep(item.(O)))
+			return nil
+		})
+		return &metav1.PartialObjectMetadataList{ListMeta: metav1.ListMeta{Continue: l.GetContinue()}}, err // the pager needs only the token
 	}).List(ctx, metav1.ListOptions{})
 	if err != nil {
 		return nil, err

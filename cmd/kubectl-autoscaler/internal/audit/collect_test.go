@@ -21,7 +21,7 @@ import (
 
 // cluster has Deployments, and not the operator's kinds.
 type cluster struct {
-	client.Reader
+	client.Client
 	deployments int
 	// expireAt is the page whose token is too old.
 	expireAt int
@@ -64,7 +64,7 @@ func TestDeploymentsAreReadInPagesAndAnewWhereThoseExpire(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			reader := &cluster{deployments: 1200, expireAt: tc.expireAt}
-			c := &collector{reader: reader, managers: noManagers{}}
+			c := &collector{client: reader, managers: noManagers{}}
 
 			entries, partial, err := c.collect(t.Context(), "", labels.Everything())
 

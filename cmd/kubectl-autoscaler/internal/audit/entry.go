@@ -6,18 +6,16 @@ import (
 	"slices"
 	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/controller"
 )
 
-// State classifies the ownership of a Deployment's replica count.
+// State classifies the ownership of a workload's replica count.
 type State string
 
 // The states, the most urgent first.
@@ -28,7 +26,7 @@ const (
 	Unowned State = "unowned"
 	// Unknown means that no owner was found, but some kinds could not be listed.
 	Unknown State = "unknown"
-	// Pending means that an AutoScaler has claimed it and may not write yet.
+	// Pending means that an AutoScaler has claimed it, but cannot scale it yet.
 	Pending State = "pending"
 	// Managed means that one other replica manager, such as an HPA, owns it.
 	Managed State = "managed"
@@ -38,20 +36,31 @@ const (
 
 var states = []State{Contested, Unowned, Unknown, Pending, Managed, Held}
 
-// Entry is the audit result for one Deployment. Its JSON is stable.
+// Entry is the audit result for one workload. Its JSON is stable.
 type Entry struct {
 	Namespace  string `json:"namespace"`
-	Deployment string `json:"deployment"`
-	Replicas   int32  `json:"replicas"`
-	Ready      int32  `json:"readyReplicas"`
-	State      State  `json:"state"`
+	APIVersion string `json:"apiVersion"`
+	Kind       string `json:"kind"`
+	Name       string `json:"name"`
+	// Deployment is the name of a Deployment, and empty for other kinds.
+	Deployment string `json:"deployment,omitempty"`
+	// Replicas is 0 if ReplicasUnknown is set, which happens only for custom resources.
+	Replicas        int32 `json:"replicas"`
+	ReplicasUnknown bool  `json:"replicasUnknown,omitempty"`
+	Ready           int32 `json:"readyReplicas"`
+	State           State `json:"state"`
+	// A held workload at 0 is Idle if its AutoScaler will wake it, and Stopped otherwise.
+	Idle    bool `json:"idle,omitempty"`
+	Stopped bool `json:"stopped,omitempty"`
+	// Controller is the object that controls the workload, as Kind/name. It does not count as an owner of the count.
+	Controller string `json:"controller,omitempty"`
 	// Why has the reasons for the state, and further notes.
 	Why []string `json:"why,omitempty"`
-	// Binding is nil if no AutoScaler has claimed the Deployment.
+	// Binding is nil if no AutoScaler has claimed the workload.
 	Binding *Binding `json:"binding,omitempty"`
 	// Managers are the other replica managers that target it.
 	Managers []Manager `json:"managers,omitempty"`
-	// Writers are the field managers that own spec.replicas, the newest first.
+	// Writers are the field managers that own the replica count, the newest first.
 	Writers []Writer `json:"writers,omitempty"`
 	// LastForeignWrite is the latest write by another writer, according to managedFields and the AutoScaler's
 	// status.
@@ -81,30 +90,43 @@ type Manager struct {
 
 func (m Manager) String() string { return m.Kind + "/" + m.Name }
 
-// Writer is a field manager of spec.replicas. The API server records no time for writes to the scale
+// Writer is a field manager of the replica count. The API server records no time for writes to the scale
 // subresource.
 type Writer struct {
 	Manager string    `json:"manager"`
 	Time    time.Time `json:"time,omitzero"`
 }
 
-// deployment keeps only the fields that an entry needs, to save memory in large clusters.
-type deployment struct {
-	types.NamespacedName
+// target keeps only the fields of a workload that an entry needs, to save memory in large clusters.
+type target struct {
+	targetID
+	apiVersion      string
 	uid             types.UID
 	replicas, ready int32
-	writers         []Writer
+	// noCount says why the replica count is unknown, if it is.
+	noCount    string
+	controller string
+	writers    []Writer
 }
 
-func deploymentOf(d *appsv1.Deployment) *deployment {
-	return &deployment{
-		NamespacedName: client.ObjectKeyFromObject(d), uid: d.UID,
-		replicas: ptr.Deref(d.Spec.Replicas, 1), ready: d.Status.ReadyReplicas, writers: writers(d),
+func newTarget(w *workload.Workload, countErr error) *target {
+	t := &target{
+		targetID: targetID{w.GetNamespace(), w.Key()}, apiVersion: w.Kind.APIVersion, uid: w.GetUID(),
+		replicas: w.Replicas, ready: w.Ready, writers: writers(w),
 	}
+	if countErr != nil {
+		t.noCount = countErr.Error()
+	} else if !w.HasReplicas {
+		t.noCount = w.Kind.ReplicasField() + " is not set"
+	}
+	if owner := w.Controller(); owner != nil {
+		t.controller = owner.Kind + "/" + owner.Name
+	}
+	return t
 }
 
 type facts struct {
-	deployment  *deployment
+	target      *target
 	binding     *v1alpha1.ScaleBinding
 	autoscalers []*v1alpha1.AutoScaler
 	managers    []*binding.ManagerError
@@ -113,8 +135,14 @@ type facts struct {
 }
 
 func newEntry(f *facts) Entry {
-	d := f.deployment
-	e := Entry{Namespace: d.Namespace, Deployment: d.Name, Replicas: d.replicas, Ready: d.ready, Writers: d.writers}
+	t := f.target
+	e := Entry{
+		Namespace: t.namespace, APIVersion: t.apiVersion, Kind: t.key.Kind(), Name: t.key.Name(),
+		Replicas: t.replicas, ReplicasUnknown: t.noCount != "", Ready: t.ready, Controller: t.controller, Writers: t.writers,
+	}
+	if t.key.IsDeployment() {
+		e.Deployment = e.Name
+	}
 	for _, m := range f.managers {
 		e.Managers = append(e.Managers, Manager{Kind: m.Kind, Name: m.Name, CreatedBy: m.CreatedBy})
 	}
@@ -128,6 +156,10 @@ func newEntry(f *facts) Entry {
 		}
 	}
 	e.State, e.Why = state(f, &e)
+	if e.State == Held && e.Replicas == 0 && !e.ReplicasUnknown {
+		e.Idle, e.Stopped = f.binding.Spec.Idle, !f.binding.Spec.Idle
+	}
+	e.Why = append(e.Why, targetNotes(t, &e)...)
 	e.LastForeignWrite = lastForeignWrite(f, e.Writers)
 	return e
 }
@@ -146,7 +178,7 @@ func state(f *facts, e *Entry) (State, []string) {
 	switch {
 	case len(contested) > 0:
 		return Contested, append(contested, notes...)
-	case e.Binding != nil && f.binding.Confirmed(f.deployment.uid):
+	case e.Binding != nil && f.binding.Confirmed(f.target.uid):
 		return Held, notes
 	case e.Binding != nil && e.Binding.Waiting && len(e.Managers) > 0:
 		return Managed, append([]string{fmt.Sprintf("AutoScaler %s is waiting", e.Binding.AutoScaler)}, notes...)
@@ -158,7 +190,7 @@ func state(f *facts, e *Entry) (State, []string) {
 	return Unowned, notes
 }
 
-// conflicts returns the reasons why a Deployment is contested.
+// conflicts returns the reasons why a workload is contested.
 func conflicts(f *facts, e *Entry) []string {
 	var why []string
 	managers := independent(e.Managers)
@@ -178,7 +210,7 @@ func conflicts(f *facts, e *Entry) []string {
 			if by == "" {
 				by = "another writer"
 			}
-			why = append(why, fmt.Sprintf("%s changed it from %d to %d against AutoScaler %s, %d in a row", by, c.From, c.To, a.Name, c.Changes))
+			why = append(why, fmt.Sprintf("%s changed it from %d to %d against AutoScaler %s (%d in a row)", by, c.From, c.To, a.Name, c.Changes))
 		}
 	}
 	return why
@@ -186,12 +218,12 @@ func conflicts(f *facts, e *Entry) []string {
 
 // isWaiting reports whether the owner has claimPolicy Wait and its claim is not confirmed yet.
 func isWaiting(f *facts) bool {
-	return !f.binding.Confirmed(f.deployment.uid) && slices.ContainsFunc(f.autoscalers, func(a *v1alpha1.AutoScaler) bool {
+	return !f.binding.Confirmed(f.target.uid) && slices.ContainsFunc(f.autoscalers, func(a *v1alpha1.AutoScaler) bool {
 		return a.UID == f.binding.Spec.OwnerUID && a.Spec.ClaimPolicy == v1alpha1.ClaimWait
 	})
 }
 
-// nonOwnerNotes describes the AutoScalers that target the Deployment but do not hold it.
+// nonOwnerNotes describes the AutoScalers that target the workload but do not hold it.
 func nonOwnerNotes(f *facts) []string {
 	var notes []string
 	for _, a := range f.autoscalers {
@@ -200,12 +232,29 @@ func nonOwnerNotes(f *facts) []string {
 		case a.Spec.DryRun:
 			notes = append(notes, fmt.Sprintf("AutoScaler %s is a dry run", a.Name))
 		case f.bindingsUnknown:
-			notes = append(notes, fmt.Sprintf("whether AutoScaler %s holds it cannot be read", a.Name))
+			notes = append(notes, fmt.Sprintf("AutoScaler %s may hold it, but the ScaleBindings cannot be read", a.Name))
 		case a.Spec.ClaimPolicy == v1alpha1.ClaimWait:
 			notes = append(notes, fmt.Sprintf("AutoScaler %s is waiting", a.Name))
 		default:
 			notes = append(notes, fmt.Sprintf("AutoScaler %s does not hold it", a.Name))
 		}
+	}
+	return notes
+}
+
+// targetNotes describes the workload itself.
+func targetNotes(t *target, e *Entry) []string {
+	var notes []string
+	switch {
+	case e.Idle:
+		notes = append(notes, "idle: it has no work")
+	case e.Stopped:
+		notes = append(notes, "stopped: someone scaled it to 0")
+	case e.ReplicasUnknown:
+		notes = append(notes, t.noCount)
+	}
+	if t.controller != "" {
+		notes = append(notes, t.controller+" controls it and may set the count")
 	}
 	return notes
 }
@@ -217,14 +266,10 @@ func independent(all []Manager) []Manager {
 	})
 }
 
-// writers returns the field managers of spec.replicas, newest first.
-func writers(d *appsv1.Deployment) []Writer {
+// writers returns the field managers of the replica count, newest first.
+func writers(of *workload.Workload) []Writer {
 	var found []Writer
-	for i := range d.ManagedFields {
-		m := &d.ManagedFields[i]
-		if !binding.OwnsReplicas(m) {
-			continue
-		}
+	for _, m := range of.Writers() {
 		w := Writer{Manager: m.Manager}
 		if m.Time != nil {
 			w.Time = m.Time.UTC()

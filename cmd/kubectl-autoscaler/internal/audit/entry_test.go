@@ -10,6 +10,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/controller"
 )
 
@@ -28,10 +29,15 @@ func fields(text string) *metav1.FieldsV1 {
 	return f
 }
 
-func aDeployment(writers ...metav1.ManagedFieldsEntry) *deployment {
+func aDeployment(writers ...metav1.ManagedFieldsEntry) *target {
 	d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: "production", Name: "web", UID: "d", ManagedFields: writers}}
 	d.Spec.Replicas = new(int32(4))
-	return deploymentOf(d)
+	return viewOf(d)
+}
+
+func viewOf(d *appsv1.Deployment) *target {
+	w, _ := workload.Deployment.View(d)
+	return newTarget(w, nil)
 }
 
 func aBinding(phase v1alpha1.ScaleBindingPhase) *v1alpha1.ScaleBinding {
@@ -125,7 +131,7 @@ func TestTheStateOfADeployment(t *testing.T) {
 			facts{binding: claimed, autoscalers: []*v1alpha1.AutoScaler{waits}}, Pending, []string{"AutoScaler web has claimed it: Contended"}, "AutoScaler/web",
 		},
 		"who holds it cannot be read": {
-			facts{autoscalers: []*v1alpha1.AutoScaler{anAutoScaler("web", "a", nil)}, bindingsUnknown: true}, Unowned, []string{"whether AutoScaler web holds it cannot be read"}, "",
+			facts{autoscalers: []*v1alpha1.AutoScaler{anAutoScaler("web", "a", nil)}, bindingsUnknown: true}, Unowned, []string{"AutoScaler web may hold it, but the ScaleBindings cannot be read"}, "",
 		},
 		"another one is to wait": {
 			facts{binding: aBinding(v1alpha1.PhaseHeld), autoscalers: []*v1alpha1.AutoScaler{anAutoScaler("next", "", func(a *v1alpha1.AutoScaler) { a.Spec.ClaimPolicy = v1alpha1.ClaimWait })}},
@@ -133,11 +139,11 @@ func TestTheStateOfADeployment(t *testing.T) {
 		},
 		"another writer writes against the holder": {
 			facts{binding: aBinding(v1alpha1.PhaseContended), autoscalers: []*v1alpha1.AutoScaler{contended}},
-			Contested, []string{"argocd changed it from 4 to 1 against AutoScaler web, 2 in a row"}, "AutoScaler/web",
+			Contested, []string{"argocd changed it from 4 to 1 against AutoScaler web (2 in a row)"}, "AutoScaler/web",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			tc.facts.deployment = aDeployment()
+			tc.facts.target = aDeployment()
 
 			e := newEntry(&tc.facts)
 
@@ -153,7 +159,7 @@ func TestTheLastForeignWrite(t *testing.T) {
 	labels := wrote("helm", time.Second)
 	labels.FieldsV1 = fields(`{"f:metadata":{"f:labels":{}}}`)
 
-	e := newEntry(&facts{deployment: aDeployment(edit, ours, apply, labels)})
+	e := newEntry(&facts{target: aDeployment(edit, ours, apply, labels)})
 
 	assert.Equal(t, []Writer{
 		{controller.FieldManager, noon.Add(-time.Minute)}, {"kubectl-client-side-apply", noon.Add(-time.Hour)}, {"kubectl-edit", noon.Add(-2 * time.Hour)},
@@ -163,12 +169,12 @@ func TestTheLastForeignWrite(t *testing.T) {
 	undone := anAutoScaler("web", "a", func(a *v1alpha1.AutoScaler) {
 		a.Status.Contention = &v1alpha1.Contention{Manager: "argocd", Time: metav1.NewTime(noon)}
 	})
-	e = newEntry(&facts{deployment: aDeployment(ours), autoscalers: []*v1alpha1.AutoScaler{undone}})
+	e = newEntry(&facts{target: aDeployment(ours), autoscalers: []*v1alpha1.AutoScaler{undone}})
 	assert.Equal(t, &Writer{"argocd", noon}, e.LastForeignWrite, "one that the operator has undone is in no managedFields")
 
-	assert.Nil(t, newEntry(&facts{deployment: aDeployment(ours)}).LastForeignWrite)
+	assert.Nil(t, newEntry(&facts{target: aDeployment(ours)}).LastForeignWrite)
 }
 
 func TestACountThatIsNotSetIsOne(t *testing.T) {
-	assert.Equal(t, int32(1), newEntry(&facts{deployment: deploymentOf(&appsv1.Deployment{})}).Replicas)
+	assert.Equal(t, int32(1), newEntry(&facts{target: viewOf(&appsv1.Deployment{})}).Replicas)
 }

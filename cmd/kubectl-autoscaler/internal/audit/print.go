@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 	"text/tabwriter"
@@ -41,7 +42,7 @@ func writeTable(out io.Writer, entries []Entry, now time.Time, headers, wide boo
 		fmt.Fprintln(w, strings.Join(append(cells, cli.Escape(last)), "\t"))
 	}
 	if headers {
-		line([]string{"NAMESPACE", "DEPLOYMENT", "REPLICAS", "STATE", "OWNER", "EPOCH", "GUARD", "LAST FOREIGN WRITE"}, []string{"CLAIMED BY", "WRITERS"}, "WHY")
+		line([]string{"NAMESPACE", strings.ToUpper(noun(entries)), "REPLICAS", "STATE", "OWNER", "EPOCH", "GUARD", "LAST FOREIGN WRITE"}, []string{"CLAIMED BY", "WRITERS"}, "WHY")
 	}
 	for i := range entries {
 		e := &entries[i]
@@ -49,10 +50,31 @@ func writeTable(out io.Writer, entries []Entry, now time.Time, headers, wide boo
 		if b := e.Binding; b != nil {
 			epoch, guard, claimed = strconv.FormatInt(b.Epoch, 10), string(b.Guard), cmp.Or(b.ClaimedBy, "-")
 		}
-		line([]string{e.Namespace, e.Deployment, strconv.Itoa(int(e.Replicas)), string(e.State), cmp.Or(e.Owner(), "-"), epoch, guard, formatWriter(e.LastForeignWrite, now)},
+		line([]string{e.Namespace, e.title(), cmp.Or(e.count(), "-"), string(e.State), cmp.Or(e.Owner(), "-"), epoch, guard, formatWriter(e.LastForeignWrite, now)},
 			[]string{claimed, cmp.Or(formatWriters(e.Writers, now), "-")}, cmp.Or(strings.Join(e.Why, "; "), "-"))
 	}
 	return w.Flush()
+}
+
+func (e *Entry) isDeployment() bool { return e.Deployment != "" }
+
+// title is the name of a Deployment, and Kind/name for other kinds.
+func (e *Entry) title() string { return cmp.Or(e.Deployment, e.Kind+"/"+e.Name) }
+
+// count is empty if the replica count is unknown.
+func (e *Entry) count() string {
+	if e.ReplicasUnknown {
+		return ""
+	}
+	return strconv.Itoa(int(e.Replicas))
+}
+
+// noun returns the most specific word that covers all entries.
+func noun(entries []Entry) string {
+	if slices.ContainsFunc(entries, func(e Entry) bool { return !e.isDeployment() }) {
+		return "workload"
+	}
+	return "Deployment"
 }
 
 // Owner lists everything that manages or claims the replica count.
@@ -93,10 +115,9 @@ func formatWriters(writers []Writer, now time.Time) string {
 func writeJSON(w io.Writer, entries []Entry) error {
 	encoder := json.NewEncoder(w)
 	encoder.SetIndent("", "  ")
-	if entries == nil {
-		entries = []Entry{}
-	}
-	return encoder.Encode(map[string]any{"deployments": entries})
+	workloads := append([]Entry{}, entries...)
+	deployments := slices.DeleteFunc(slices.Clone(workloads), func(e Entry) bool { return !e.isDeployment() })
+	return encoder.Encode(map[string][]Entry{"deployments": deployments, "workloads": workloads})
 }
 
 func writeCSV(out io.Writer, entries []Entry, headers bool) error {
@@ -104,7 +125,7 @@ func writeCSV(out io.Writer, entries []Entry, headers bool) error {
 	if headers {
 		_ = w.Write([]string{ // checked after Flush
 			"namespace", "deployment", "replicas", "ready_replicas", "state", "owner", "phase", "epoch", "guard", "claimed_by", "claimed_at",
-			"managers", "writers", "last_foreign_writer", "last_foreign_write", "why",
+			"managers", "writers", "last_foreign_writer", "last_foreign_write", "why", "kind", "name",
 		})
 	}
 	for i := range entries {
@@ -127,9 +148,9 @@ func writeCSV(out io.Writer, entries []Entry, headers bool) error {
 		for i, w := range e.Writers {
 			names[i] = w.Manager
 		}
-		line := []string{e.Namespace, e.Deployment, strconv.Itoa(int(e.Replicas)), strconv.Itoa(int(e.Ready)), string(e.State), e.Owner()}
+		line := []string{e.Namespace, e.Deployment, e.count(), strconv.Itoa(int(e.Ready)), string(e.State), e.Owner()}
 		line = append(line, binding...)
-		line = append(line, joinManagers(e.Managers), strings.Join(names, " "), foreign, at, strings.Join(e.Why, "; "))
+		line = append(line, joinManagers(e.Managers), strings.Join(names, " "), foreign, at, strings.Join(e.Why, "; "), e.Kind, e.Name)
 		_ = w.Write(escapeCells(line))
 	}
 	w.Flush()
@@ -165,9 +186,9 @@ func summary(entries []Entry, color cli.Color) string {
 	if len(parts) == 0 {
 		return "no Deployments"
 	}
-	noun := "Deployments"
-	if len(entries) == 1 {
-		noun = "Deployment"
+	counted := noun(entries)
+	if len(entries) > 1 {
+		counted += "s"
 	}
-	return fmt.Sprintf("%d %s: %s", len(entries), noun, strings.Join(parts, ", "))
+	return fmt.Sprintf("%d %s: %s", len(entries), counted, strings.Join(parts, ", "))
 }

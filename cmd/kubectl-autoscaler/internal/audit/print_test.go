@@ -20,10 +20,10 @@ import (
 func someEntries() []Entry {
 	return []Entry{
 		newEntry(&facts{
-			deployment: aDeployment(wrote("=cmd|' /C calc'!A0", time.Hour)), binding: aBinding(v1alpha1.PhaseHeld),
+			target: aDeployment(wrote("=cmd|' /C calc'!A0", time.Hour)), binding: aBinding(v1alpha1.PhaseHeld),
 			managers: []*binding.ManagerError{aManager("HorizontalPodAutoscaler", "web", "")},
 		}),
-		newEntry(&facts{deployment: aDeployment()}),
+		newEntry(&facts{target: aDeployment()}),
 	}
 }
 
@@ -79,13 +79,13 @@ func TestTheJSON(t *testing.T) {
 
 	var out bytes.Buffer
 	require.NoError(t, writeJSON(&out, nil))
-	assert.JSONEq(t, `{"deployments": []}`, out.String())
+	assert.JSONEq(t, `{"deployments": [], "workloads": []}`, out.String())
 }
 
 func TestAWriteWithoutATimeHasNone(t *testing.T) {
 	scaled := wrote("kube-controller-manager", 0)
 	scaled.Time, scaled.Subresource = nil, "scale"
-	entries := []Entry{newEntry(&facts{deployment: aDeployment(scaled)})}
+	entries := []Entry{newEntry(&facts{target: aDeployment(scaled)})}
 	var out bytes.Buffer
 
 	require.NoError(t, writeJSON(&out, entries))
@@ -93,12 +93,12 @@ func TestAWriteWithoutATimeHasNone(t *testing.T) {
 	assert.Contains(t, out.String(), `"manager": "kube-controller-manager"`)
 	out.Reset()
 	require.NoError(t, writeCSV(&out, entries, false))
-	assert.Equal(t, "production,web,4,0,unowned,,,,,,,,kube-controller-manager,kube-controller-manager,,\n", out.String())
+	assert.Equal(t, "production,web,4,0,unowned,,,,,,,,kube-controller-manager,kube-controller-manager,,,Deployment,web\n", out.String())
 }
 
 func TestNoTextMovesTheCursorOrBreaksALine(t *testing.T) {
 	entries := []Entry{newEntry(&facts{
-		deployment: aDeployment(wrote("a\x1b[2J\nb\tc", time.Hour)), binding: aBinding(v1alpha1.PhaseHeld),
+		target: aDeployment(wrote("a\x1b[2J\nb\tc", time.Hour)), binding: aBinding(v1alpha1.PhaseHeld),
 		autoscalers: []*v1alpha1.AutoScaler{anAutoScaler("web", "a", func(a *v1alpha1.AutoScaler) {
 			a.Status.Contention = &v1alpha1.Contention{Manager: "x\x1b[2J\ny", Time: metav1.NewTime(noon)}
 		})},

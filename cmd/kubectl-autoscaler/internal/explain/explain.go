@@ -20,7 +20,8 @@ import (
 )
 
 const long = `Show the owner of the replica count, each stage of the last decision, the conditions, and
-the next changes if the load stays constant.
+the next changes if the load stays constant. For a workload at 0, it shows whether that is
+idle or stopped, and what wakes it.
 
 The projection runs the operator's policy on the recommendations in the status. The status
 is not written at every poll, so it may lag behind the load.`
@@ -74,7 +75,7 @@ func (o *options) run(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	g := &gatherer{reader: c}
+	g := &gatherer{client: c}
 	if err := o.show(ctx, g, namespace, name); err != nil || !o.watch {
 		return err
 	}

@@ -18,19 +18,20 @@ import (
 )
 
 func (v *View) print(w io.Writer, now time.Time, c cli.Color) {
-	fmt.Fprintf(w, "AutoScaler %s/%s scales Deployment %s: %d to %d replicas, evaluated every %d s\n\n", v.Namespace, v.AutoScaler, cli.Escape(v.Target), v.MinReplicas, v.MaxReplicas, v.PollSeconds)
+	fmt.Fprintf(w, "AutoScaler %s/%s scales %s %s: %d to %d replicas, evaluated every %d s\n\n", v.Namespace, v.AutoScaler, cli.Escape(v.TargetKind), cli.Escape(v.Target), v.MinReplicas, v.MaxReplicas, v.PollSeconds)
 	v.printCount(w)
+	v.printZero(w, c)
 	v.printOwner(w, c)
 	if s := v.Shadow; s != nil {
-		fmt.Fprintf(w, "Dry run     it would have %d, %+d\n", s.Replicas, s.Divergence)
+		fmt.Fprintf(w, "Dry run     it would have %d replicas (%+d)\n", s.Replicas, s.Divergence)
 	}
 	if f := v.Forecast; f != nil && f.Replicas > 0 {
 		fmt.Fprintf(w, "Forecast    %d replicas within %d s; %s\n", f.Replicas, f.LookaheadSeconds, cli.Escape(f.Reason))
 	} else if f != nil && f.Days > 0 { // otherwise the condition ForecastUseful has the reason
-		fmt.Fprintf(w, "Forecast    no more replicas within %d s than the load needs now\n", f.LookaheadSeconds)
+		fmt.Fprintf(w, "Forecast    no additional replicas within %d s\n", f.LookaheadSeconds)
 	}
 	if k := v.Contention; k != nil {
-		fmt.Fprintf(w, "Contention  %s\n", c.Red(fmt.Sprintf("%s changed the count from %d to %d, %d in a row; nothing is written before %s",
+		fmt.Fprintf(w, "Contention  %s\n", c.Red(fmt.Sprintf("%s changed the count from %d to %d (%d in a row); the AutoScaler backs off until %s",
 			cmp.Or(cli.Escape(k.Manager), "another writer"), k.From, k.To, k.Changes, k.RetryTime.UTC().Format(time.TimeOnly))))
 	}
 	if l := v.LastWrite; l != nil {
@@ -48,15 +49,19 @@ func (v *View) print(w io.Writer, now time.Time, c cli.Color) {
 }
 
 func (v *View) printCount(w io.Writer) {
-	switch why := v.ReadErrors["deployment"]; {
+	fmt.Fprint(w, "Count       ")
+	switch why := v.ReadErrors["workload"]; {
 	case why != "":
-		fmt.Fprintf(w, "Count       cannot be read: %s\n", cli.Escape(why))
-		return
-	case v.Deployment == nil:
-		fmt.Fprintf(w, "Count       there is no Deployment %s\n", cli.Escape(v.Target))
-		return
+		fmt.Fprintf(w, "cannot be read: %s\n", cli.Escape(why))
+	case v.Workload == nil:
+		fmt.Fprintf(w, "there is no %s %s\n", cli.Escape(v.TargetKind), cli.Escape(v.Target))
+	case v.Workload.Replicas == nil:
+		fmt.Fprintln(w, "not set")
+	case v.Workload.Ready == nil:
+		fmt.Fprintf(w, "%d wanted\n", *v.Workload.Replicas)
+	default:
+		fmt.Fprintf(w, "%d wanted, %d ready\n", *v.Workload.Replicas, *v.Workload.Ready)
 	}
-	fmt.Fprintf(w, "Count       %d wanted, %d ready\n", v.Deployment.Replicas, v.Deployment.Ready)
 }
 
 func (v *View) printOwner(w io.Writer, c cli.Color) {
@@ -68,14 +73,14 @@ func (v *View) printOwner(w io.Writer, c cli.Color) {
 	case !b.Mine:
 		fmt.Fprintf(w, "Owner       %s (epoch %d)\n", c.Yellow(cli.Escape(fmt.Sprintf("AutoScaler %s, %s", b.Owner, b.Phase))), b.Epoch)
 	case b.WaitsFor != "":
-		fmt.Fprintf(w, "Owner       %s (epoch %d)\n", c.Yellow(cli.Escape(fmt.Sprintf("claimed by this AutoScaler, which waits for %s to go", b.WaitsFor))), b.Epoch)
+		fmt.Fprintf(w, "Owner       %s (epoch %d)\n", c.Yellow(cli.Escape(fmt.Sprintf("claimed by this AutoScaler, which is waiting for %s to be deleted", b.WaitsFor))), b.Epoch)
 	default:
 		fmt.Fprintf(w, "Owner       this AutoScaler, %s (epoch %d)\n", cli.Escape(string(b.Phase)), b.Epoch)
 		switch {
 		case v.ReadErrors["guard"] != "":
 			fmt.Fprintf(w, "Guard       closed, but the ScaleGuards cannot be read: %s\n", cli.Escape(v.ReadErrors["guard"]))
 		case b.Guard == v1alpha1.GuardClosed && b.Indexed:
-			fmt.Fprintln(w, "Guard       closed: the API server refuses writes of the count by others")
+			fmt.Fprintln(w, "Guard       closed: the API server rejects changes of the count by others")
 		case b.Guard == v1alpha1.GuardClosed:
 			fmt.Fprintln(w, "Guard       closing: the API server does not enforce it yet")
 		default:
@@ -90,7 +95,7 @@ func (v *View) printDecision(out io.Writer, now time.Time) {
 		fmt.Fprintln(out, "\nNothing has been decided yet.")
 		return
 	}
-	fmt.Fprintf(out, "\nThe last decision, in the status for %s: %s\n\n", duration.HumanDuration(now.Sub(d.Time.Time)), cli.Escape(v.decisionSummary()))
+	fmt.Fprintf(out, "\nThe last decision, recorded %s ago: %s\n\n", duration.HumanDuration(now.Sub(d.Time.Time)), cli.Escape(v.decisionSummary()))
 	w := tabwriter.NewWriter(out, 0, 8, 3, ' ', 0)
 	fmt.Fprintln(w, "  \t\tREPLICAS\tAFTER\tWITHIN\tAFTER\tAFTER\t") //nolint:dupword // the first line of two columns' headings
 	fmt.Fprintf(w, "  METRIC\tSAMPLE\tNEEDED\tTOLERANCE\t%d TO %d\tWINDOW\tSTEPS\tLIMITED BY\n", d.MinReplicas, d.MaxReplicas)
@@ -179,8 +184,8 @@ func (v *View) startReplicas() int32 {
 	switch {
 	case v.Shadow != nil:
 		return v.Shadow.Replicas
-	case v.Deployment != nil:
-		return v.Deployment.Replicas
+	case v.Workload != nil && v.Workload.Replicas != nil:
+		return *v.Workload.Replicas
 	}
 	return v.Decision.Result
 }

@@ -34,6 +34,7 @@ func project(a *v1alpha1.AutoScaler, profiles []*v1alpha1.MetricProfile, now tim
 		return nil, err
 	}
 	o := &scaling.Observation{Target: string(a.Status.TargetUID), Current: current(a), Samples: samples(trace)}
+	o.Idle = a.Status.Idle || a.Spec.DryRun && trace.Rule != scaling.RuleTargetAtZero
 	memory := spec.Memory(a, now)
 	var moves []Move
 	for t := now; t.Sub(now) <= horizon && len(moves) < maxMoves; t = t.Add(time.Second) {
@@ -43,13 +44,14 @@ func project(a *v1alpha1.AutoScaler, profiles []*v1alpha1.MetricProfile, now tim
 			}
 		}
 		useReplicaSamples(&policy)
+		useTracedActivity(&policy, trace)
 		var d scaling.Decision
 		o.Now = t
 		if d, memory = scaling.Decide(&policy, o, memory); d.Replicas == o.Current {
 			continue
 		}
 		memory = memory.Scaled(t, o.Current, d.Replicas)
-		o.Current = d.Replicas
+		o.Current, o.Idle = d.Replicas, d.Replicas == 0
 		moves = append(moves, Move{In: t.Sub(now), Seconds: int64(t.Sub(now) / time.Second), Replicas: d.Replicas})
 	}
 	return moves, nil
@@ -90,7 +92,9 @@ func samples(trace *v1alpha1.DecisionTrace) []scaling.Sample {
 func useReplicaSamples(p *scaling.Policy) {
 	for i := range p.Metrics {
 		m := &p.Metrics[i]
-		m.Semantics, m.TargetPerReplica = scaling.Total, 1
+		if m.Semantics != scaling.NoLoad {
+			m.Semantics, m.TargetPerReplica = scaling.Total, 1
+		}
 		m.Behavior.ToleranceUp, m.Behavior.ToleranceDown = 0, 0
 	}
 }

@@ -48,7 +48,7 @@ func (p *past) look(load float64) {
 	if load < 0 {
 		validity, reason = scaling.Invalid, "NoData"
 	}
-	o := &scaling.Observation{Now: p.now, Target: "d", Current: p.current, Samples: []scaling.Sample{{Value: max(load, 0), Validity: validity, Reason: reason}}}
+	o := &scaling.Observation{Now: p.now, Target: "d", Current: p.current, Idle: p.current == 0, Samples: []scaling.Sample{{At: p.now, Value: max(load, 0), Validity: validity, Reason: reason}}}
 	p.decision, p.memory = scaling.Decide(&policy, o, p.memory)
 	trace := spec.Trace(&policy, schedule, o, &p.decision)
 	if p.decision.Replicas != p.current {
@@ -57,6 +57,7 @@ func (p *past) look(load float64) {
 	}
 	s := &p.autoscaler.Status
 	s.TargetUID, s.TargetReplicas, s.LastDecision = types.UID("d"), new(p.current), trace
+	s.Idle = p.current == 0
 }
 
 // looks goes on for a time.
@@ -141,7 +142,7 @@ func TestWhatIsToldToAPerson(t *testing.T) {
 	require.NoError(t, err)
 	v := &View{
 		Namespace: "production", AutoScaler: "web", Target: "web", MinReplicas: 2, MaxReplicas: 20, PollSeconds: 15,
-		Deployment: &Deployment{Replicas: 9, Ready: 8}, Decision: p.autoscaler.Status.LastDecision, Next: moves,
+		Workload: &Workload{Replicas: new(int32(9)), Ready: new(int32(8))}, Decision: p.autoscaler.Status.LastDecision, Next: moves,
 		Binding:    &Binding{Owner: "web", Mine: true, Phase: v1alpha1.PhaseHeld, Epoch: 3, Guard: v1alpha1.GuardClosed, Indexed: true},
 		Conditions: []metav1.Condition{{Type: "Ready", Status: "True", Reason: "Managing", Message: "it is", LastTransitionTime: metav1.NewTime(noon)}},
 	}
@@ -152,7 +153,7 @@ func TestWhatIsToldToAPerson(t *testing.T) {
 	text := out.String()
 	assert.Contains(t, text, "9 wanted, 8 ready")
 	assert.Contains(t, text, "this AutoScaler, Held (epoch 3)")
-	assert.Regexp(t, `The last decision, in the status for \d+s: stay at 9`, text)
+	assert.Regexp(t, `The last decision, recorded \d+s ago: stay at 9`, text)
 	assert.Regexp(t, `total +Valid +4 +4 +4 +9 +9 +ScaleDownStabilized`, text)
 	assert.Regexp(t, `Next +down to 7 within 5m, down to 5 within 6m`, text)
 	assert.Regexp(t, `Ready +True +7m\d+s +Managing +it is`, text)

@@ -7,30 +7,39 @@ import (
 	"regexp"
 	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/namearg"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/targets"
 )
 
 // View is the output of explain. Its JSON is stable.
 type View struct {
-	Namespace   string `json:"namespace"`
-	AutoScaler  string `json:"autoscaler"`
+	Namespace  string `json:"namespace"`
+	AutoScaler string `json:"autoscaler"`
+	// Target is the workload's name.
 	Target      string `json:"target"`
+	TargetKind  string `json:"targetKind"`
 	MinReplicas int32  `json:"minReplicas"`
 	MaxReplicas int32  `json:"maxReplicas"`
 	PollSeconds int32  `json:"pollIntervalSeconds"`
 	// BlockedReason is the reason of AbleToScale if writes are not allowed.
 	BlockedReason string `json:"blockedReason,omitempty"`
-	// Deployment is nil if the target does not exist or cannot be read.
+	// Workload is nil if the target does not exist or cannot be read. Deployment has the same counts, but only for
+	// that kind.
+	Workload   *Workload   `json:"workload,omitempty"`
 	Deployment *Deployment `json:"deployment,omitempty"`
 	Binding    *Binding    `json:"binding,omitempty"`
+	// A workload at 0 is Idle if the AutoScaler will wake it for one of the reasons in WakesWhen, and Stopped if
+	// someone else scaled it to 0.
+	Idle      bool     `json:"idle,omitempty"`
+	WakesWhen []string `json:"wakesWhen,omitempty"`
+	Stopped   bool     `json:"stopped,omitempty"`
 	// Sources has an entry for each metric of the spec.
 	Sources []Source `json:"sources,omitempty"`
 	// Decision is the last decision in the status.
@@ -44,7 +53,8 @@ type View struct {
 	// Next is the projection for constant load. NextUnknown is the reason if there is none.
 	Next        []Move `json:"next"`
 	NextUnknown string `json:"nextUnknown,omitempty"`
-	// ReadErrors has the error for each part that could not be read: deployment, binding, guard.
+	// ReadErrors has the error for each part that could not be read: workload, binding and guard. A Deployment's
+	// error is also under deployment.
 	ReadErrors map[string]string `json:"readErrors,omitempty"`
 }
 
@@ -58,7 +68,13 @@ func (v *View) recordError(part string, err error) {
 	v.ReadErrors[part] = err.Error()
 }
 
-// Deployment has the target's replica counts.
+// Workload has the target's replica counts. A custom resource may lack either of them.
+type Workload struct {
+	Replicas *int32 `json:"replicas,omitempty"`
+	Ready    *int32 `json:"readyReplicas,omitempty"`
+}
+
+// Deployment has a Deployment's replica counts.
 type Deployment struct {
 	Replicas int32 `json:"replicas"`
 	Ready    int32 `json:"readyReplicas"`
@@ -84,24 +100,26 @@ type Binding struct {
 	Indexed bool `json:"indexed"`
 }
 
-type gatherer struct{ reader client.Reader }
+type gatherer struct{ client client.Client }
 
 // view reads an AutoScaler and related objects. Errors for the latter are recorded in the view.
 func (g *gatherer) view(ctx context.Context, namespace, name string, now time.Time) (*View, error) {
-	a, err := namearg.Get(ctx, g.reader, client.ObjectKey{Namespace: namespace, Name: name})
+	a, err := namearg.Get(ctx, g.client, client.ObjectKey{Namespace: namespace, Name: name})
 	if err != nil {
 		return nil, err
 	}
+	target := workload.KeyOf(a.Spec.TargetRef)
 	v := &View{
-		Namespace: namespace, AutoScaler: name, Target: a.Spec.TargetRef.Name,
+		Namespace: namespace, AutoScaler: name, Target: target.Name(), TargetKind: target.Kind(),
 		MinReplicas: a.Spec.MinReplicas, MaxReplicas: a.Spec.MaxReplicas, PollSeconds: cmp.Or(a.Spec.PollIntervalSeconds, v1alpha1.DefaultPollIntervalSeconds),
 		Decision: a.Status.LastDecision, Shadow: a.Status.Shadow, Forecast: a.Status.Forecast, Contention: a.Status.Contention, Conditions: a.Status.Conditions,
 		LastWrite: lastWrite(a), Next: []Move{}, BlockedReason: blockedReason(a),
 	}
-	g.addDeployment(ctx, v)
+	g.addWorkload(ctx, v, target)
 	g.addBinding(ctx, v, a)
 	profiles, unreadable := g.profiles(ctx, a)
 	v.Sources = sourcesOf(a, profiles)
+	v.addZero(a, profiles, now)
 	v.addProjection(a, profiles, unreadable, now)
 	return v, ctx.Err()
 }
@@ -143,20 +161,37 @@ func waitsFor(a *v1alpha1.AutoScaler) string {
 	return "another replica manager"
 }
 
-func (g *gatherer) addDeployment(ctx context.Context, v *View) {
-	var d appsv1.Deployment
-	if err := g.reader.Get(ctx, client.ObjectKey{Namespace: v.Namespace, Name: v.Target}, &d); err != nil {
-		v.recordError("deployment", client.IgnoreNotFound(err))
+func (g *gatherer) addWorkload(ctx context.Context, v *View, target workload.Key) {
+	w, err := targets.Get(ctx, g.client, v.Namespace, target)
+	if err != nil {
+		err = client.IgnoreNotFound(err)
+		v.recordError("workload", err)
+		if target.IsDeployment() {
+			v.recordError("deployment", err)
+		}
 		return
 	}
-	v.Deployment = &Deployment{Replicas: ptr.Deref(d.Spec.Replicas, 1), Ready: d.Status.ReadyReplicas}
+	v.Workload = &Workload{}
+	if w.HasReplicas {
+		v.Workload.Replicas = &w.Replicas
+	}
+	if w.HasReady {
+		v.Workload.Ready = &w.Ready
+	}
+	if target.IsDeployment() {
+		v.Deployment = &Deployment{Replicas: w.Replicas, Ready: w.Ready}
+	}
 }
 
 func (g *gatherer) addBinding(ctx context.Context, v *View, a *v1alpha1.AutoScaler) {
 	var b v1alpha1.ScaleBinding
-	if err := g.reader.Get(ctx, client.ObjectKey{Namespace: v.Namespace, Name: v.Target}, &b); err != nil {
+	target := workload.KeyOf(a.Spec.TargetRef)
+	if err := g.client.Get(ctx, client.ObjectKey{Namespace: v.Namespace, Name: target.BindingName()}, &b); err != nil {
 		v.recordError("binding", client.IgnoreNotFound(err))
 		return
+	}
+	if workload.KeyOf(b.Spec.TargetRef) != target {
+		return // it belongs to another workload whose binding has the same name
 	}
 	v.Binding = &Binding{Phase: b.Phase(), Epoch: b.Spec.Epoch, Guard: v1alpha1.GuardOpen, Mine: !b.Free() && b.Spec.OwnerUID == a.UID}
 	if b.Spec.OwnerRef != nil {
@@ -170,12 +205,12 @@ func (g *gatherer) addBinding(ctx context.Context, v *View, a *v1alpha1.AutoScal
 	}
 	v.Binding.Guard = v1alpha1.GuardClosed
 	var guards v1alpha1.ScaleGuardList
-	if err := g.reader.List(ctx, &guards, client.InNamespace(v.Namespace)); err != nil {
+	if err := g.client.List(ctx, &guards, client.InNamespace(v.Namespace)); err != nil {
 		v.recordError("guard", err)
 		return
 	}
 	for i := range guards.Items {
-		if _, held := guards.Items[i].HolderOf(v.Target); held {
+		if _, held := guards.Items[i].HolderOf(string(target)); held {
 			v.Binding.Indexed = true
 		}
 	}
@@ -213,9 +248,9 @@ func (g *gatherer) profiles(ctx context.Context, a *v1alpha1.AutoScaler) (profil
 			continue
 		}
 		p := &v1alpha1.MetricProfile{}
-		switch err := g.reader.Get(ctx, client.ObjectKey{Name: name}, p); {
+		switch err := g.client.Get(ctx, client.ObjectKey{Name: name}, p); {
 		case apierrors.IsForbidden(err):
-			unknown = cmp.Or(unknown, fmt.Sprintf("you may not read MetricProfile %s (kubectl get metricprofile %s)", name, name))
+			unknown = cmp.Or(unknown, fmt.Sprintf("you are not allowed to read MetricProfile %s (kubectl get metricprofile %s)", name, name))
 		case err != nil:
 			unknown = cmp.Or(unknown, fmt.Sprintf("MetricProfile %s: %s", name, err))
 		default:

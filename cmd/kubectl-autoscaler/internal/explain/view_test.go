@@ -24,6 +24,7 @@ import (
 
 // reader has one AutoScaler that holds its Deployment, and an error in the place of a kind.
 type reader struct {
+	client.Client
 	autoscaler *v1alpha1.AutoScaler
 	profile    *v1alpha1.MetricProfile
 	refused    string
@@ -46,7 +47,7 @@ func (r *reader) Get(_ context.Context, _ client.ObjectKey, into client.Object, 
 	case *appsv1.Deployment:
 		o.Spec.Replicas = new(int32(9))
 	case *v1alpha1.ScaleBinding:
-		o.Spec = v1alpha1.ScaleBindingSpec{OwnerRef: &v1alpha1.OwnerReference{Name: "web"}, OwnerUID: r.autoscaler.UID, TargetUID: "d", Epoch: 3, Guard: v1alpha1.GuardClosed}
+		o.Spec = v1alpha1.ScaleBindingSpec{TargetRef: r.autoscaler.Spec.TargetRef, OwnerRef: &v1alpha1.OwnerReference{Name: "web"}, OwnerUID: r.autoscaler.UID, TargetUID: "d", Epoch: 3, Guard: v1alpha1.GuardClosed}
 		o.Status = v1alpha1.ScaleBindingStatus{Phase: v1alpha1.PhaseHeld, Epoch: 3}
 	}
 	return r.may(into)
@@ -73,11 +74,11 @@ func TestWhatMayNotBeReadIsLeftOut(t *testing.T) {
 		"Deployment":     {apierrors.NewForbidden(schema.GroupResource{Group: "apps", Resource: "deployments"}, "web", errors.New("no right")), `Count       cannot be read: deployments.apps "web" is forbidden: no right`},
 		"ScaleBinding":   {apierrors.NewForbidden(schema.GroupResource{Group: group, Resource: "scalebindings"}, "web", errors.New("no right")), "Owner       cannot be read: scalebindings." + group + ` "web" is forbidden: no right`},
 		"ScaleGuardList": {apierrors.NewForbidden(schema.GroupResource{Group: group, Resource: "scaleguards"}, "", errors.New("no right")), "Guard       closed, but the ScaleGuards cannot be read: scaleguards." + group + " is forbidden: no right"},
-		"MetricProfile":  {apierrors.NewForbidden(schema.GroupResource{Group: group, Resource: "metricprofiles"}, "total", errors.New("no right")), "Next        unknown: you may not read MetricProfile total"},
+		"MetricProfile":  {apierrors.NewForbidden(schema.GroupResource{Group: group, Resource: "metricprofiles"}, "total", errors.New("no right")), "Next        unknown: you are not allowed to read MetricProfile total"},
 		"none":           {nil, "Guard       closing: the API server does not enforce it yet"},
 	} {
 		t.Run(kind, func(t *testing.T) {
-			g := &gatherer{reader: newReader(t, kind, tc.err)}
+			g := &gatherer{client: newReader(t, kind, tc.err)}
 
 			v, err := g.view(t.Context(), "production", "web", noon.Add(5*time.Minute))
 
@@ -94,10 +95,10 @@ func TestAForecastIsExplained(t *testing.T) {
 	r := newReader(t, "none", nil)
 	for want, forecast := range map[string]v1alpha1.ForecastStatus{
 		"Forecast    12 replicas within 135 s; metric \"load\": on at least 2 days": {Replicas: 12, LookaheadSeconds: 135, Reason: `metric "load": on at least 2 days`},
-		"Forecast    no more replicas within 135 s than the load needs now":         {LookaheadSeconds: 135, Days: 7},
+		"Forecast    no additional replicas within 135 s":                           {LookaheadSeconds: 135, Days: 7},
 	} {
 		r.autoscaler.Status.Forecast = &forecast
-		v, err := (&gatherer{reader: r}).view(t.Context(), "production", "web", noon)
+		v, err := (&gatherer{client: r}).view(t.Context(), "production", "web", noon)
 		require.NoError(t, err)
 		var out bytes.Buffer
 		v.print(&out, noon, cli.Color{})
@@ -107,29 +108,29 @@ func TestAForecastIsExplained(t *testing.T) {
 
 func TestOnlyTheAutoScalersOwnAbsenceIsThat(t *testing.T) {
 	gone := apierrors.NewNotFound(schema.GroupResource{Resource: "x"}, "")
-	v, err := (&gatherer{reader: newReader(t, "ScaleGuardList", gone)}).view(t.Context(), "production", "web", noon)
+	v, err := (&gatherer{client: newReader(t, "ScaleGuardList", gone)}).view(t.Context(), "production", "web", noon)
 	require.NoError(t, err)
 	assert.Contains(t, v.ReadErrors["guard"], "not found")
 
-	_, err = (&gatherer{reader: newReader(t, "AutoScaler", gone)}).view(t.Context(), "production", "web", noon)
+	_, err = (&gatherer{client: newReader(t, "AutoScaler", gone)}).view(t.Context(), "production", "web", noon)
 	require.ErrorContains(t, err, "there is no AutoScaler web in namespace production")
-	_, err = (&gatherer{reader: newReader(t, "AutoScaler", fmt.Errorf("find it: %w", &meta.NoKindMatchError{}))}).view(t.Context(), "production", "web", noon)
+	_, err = (&gatherer{client: newReader(t, "AutoScaler", fmt.Errorf("find it: %w", &meta.NoKindMatchError{}))}).view(t.Context(), "production", "web", noon)
 	require.ErrorContains(t, err, "the operator's CRDs are not installed there (see docs/install.md)")
-	_, err = (&gatherer{reader: newReader(t, "AutoScaler", errors.New("no route"))}).view(t.Context(), "production", "web", noon)
+	_, err = (&gatherer{client: newReader(t, "AutoScaler", errors.New("no route"))}).view(t.Context(), "production", "web", noon)
 	require.EqualError(t, err, "read AutoScaler production/web: no route")
 }
 
 func TestNoTextMovesTheCursorOrBreaksALine(t *testing.T) {
 	const bad = "x\x1b[2J\ny\tz"
 	v := &View{
-		Target: bad, BlockedReason: bad, NextUnknown: bad, Binding: &Binding{Owner: bad, Phase: bad, Mine: true, WaitsFor: bad},
+		Target: bad, TargetKind: bad, Idle: true, WakesWhen: []string{bad}, BlockedReason: bad, NextUnknown: bad, Binding: &Binding{Owner: bad, Phase: bad, Mine: true, WaitsFor: bad},
 		Contention: &v1alpha1.Contention{Manager: bad}, Forecast: &v1alpha1.ForecastStatus{Replicas: 1, Reason: bad}, Conditions: []metav1.Condition{{Type: bad, Status: bad, Reason: bad, Message: bad}},
 		Decision: &v1alpha1.DecisionTrace{Rule: bad, Freeze: bad, Schedules: []string{bad}, Result: 1, Metrics: []v1alpha1.MetricTrace{
 			{Name: bad, Validity: bad, Reason: bad, Rule: bad}, {Name: bad, Validity: "Invalid", Reason: bad},
 		}},
 	}
 	for _, binding := range []*Binding{v.Binding, {Owner: bad, Phase: bad}, {Owner: bad, Phase: bad, Mine: true}} {
-		for _, unread := range []map[string]string{nil, {"deployment": bad, "binding": bad}, {"guard": bad}} {
+		for _, unread := range []map[string]string{nil, {"workload": bad, "binding": bad}, {"guard": bad}} {
 			v.Binding, v.ReadErrors = binding, unread
 			var out bytes.Buffer
 			v.print(&out, noon, cli.Color{})

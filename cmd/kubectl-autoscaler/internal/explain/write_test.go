@@ -57,5 +57,5 @@ func TestAClaimThatWaitsIsNoOwner(t *testing.T) {
 
 	var out bytes.Buffer
 	(&View{Binding: &Binding{Owner: "pay", Mine: true, Phase: v1alpha1.PhaseContended, Epoch: 1, WaitsFor: "HorizontalPodAutoscaler/pay"}}).print(&out, noon, cli.Color{})
-	assert.Contains(t, out.String(), "Owner       claimed by this AutoScaler, which waits for HorizontalPodAutoscaler/pay to go (epoch 1)\n")
+	assert.Contains(t, out.String(), "Owner       claimed by this AutoScaler, which is waiting for HorizontalPodAutoscaler/pay to be deleted (epoch 1)\n")
 }

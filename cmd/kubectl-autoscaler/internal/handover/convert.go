@@ -8,6 +8,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
 )
 
@@ -98,12 +99,12 @@ func noteCollisions(drafts []*draft) {
 	byName, byTarget := map[objectKey]*draft{}, map[objectKey]*draft{}
 	for _, d := range drafts {
 		a := d.autoScaler
-		name, target := objectKey{a.Namespace, a.Name}, objectKey{a.Namespace, a.Spec.TargetRef.Name}
+		name, target := objectKey{a.Namespace, a.Name}, objectKey{a.Namespace, string(workload.KeyOf(a.Spec.TargetRef))}
 		switch {
 		case byName[name] != nil:
 			d.note(needsReview, "The draft for %s has the same name, and one would overwrite the other. Apply only one of them, or rename this one.", byName[name].source)
 		case byTarget[target] != nil:
-			d.note(needsReview, "The draft for %s scales the same Deployment, which can have only one AutoScaler. Merge their metrics.", byTarget[target].source)
+			d.note(needsReview, "The draft for %s scales the same workload, which can have only one AutoScaler. Merge their metrics.", byTarget[target].source)
 		}
 		byName[name], byTarget[target] = d, d
 	}

@@ -34,6 +34,9 @@ func (d *draft) addCronTrigger(t *trigger) error {
 		return errIrregular
 	}
 	floor := min(max(int32(replicas), 1), s.MaxReplicas) // KEDA's HPA has the same bounds
+	if d.scalesToZero() {
+		floor = max(floor, s.ScaleToZero.MinActiveReplicas)
+	}
 	for _, r := range recurrences {
 		name := unique(dnsLabel(t.id), func(name string) bool {
 			return slices.ContainsFunc(s.Schedules, func(other v1alpha1.Schedule) bool { return other.Name == name })

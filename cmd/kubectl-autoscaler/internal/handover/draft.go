@@ -9,10 +9,11 @@ import (
 
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/validate"
 	"example.com/platform/autoscale-operator/scaling/spec"
@@ -72,23 +73,38 @@ func (d *draft) setTarget(ref autoscalingv2.CrossVersionObjectReference) error {
 	if ref.Name == "" {
 		return errors.New("spec.scaleTargetRef.name is missing; if this is a Kustomize patch, pipe the output of kubectl kustomize to -f -")
 	}
-	if len(binding.IndexHPA(&autoscalingv2.HorizontalPodAutoscaler{Spec: autoscalingv2.HorizontalPodAutoscalerSpec{ScaleTargetRef: ref}})) == 0 {
-		return fmt.Errorf("it scales %s %q (apiVersion %q), and an AutoScaler scales Deployments only: keep the current autoscaler for it", ref.Kind, ref.Name, ref.APIVersion)
+	if ref.Kind == "" {
+		return errors.New("spec.scaleTargetRef.kind is missing: set it to the kind of the workload, for example Deployment")
 	}
-	d.autoScaler.Spec.TargetRef.Name = ref.Name
+	version, err := schema.ParseGroupVersion(ref.APIVersion)
+	if err != nil {
+		return fmt.Errorf("spec.scaleTargetRef.apiVersion is %q, but must be a group and a version, for example apps/v1", ref.APIVersion)
+	}
+	target := &d.autoScaler.Spec.TargetRef
+	target.Name = ref.Name
+	// A Deployment's kind is left out, so that the draft also works with an operator that knows no other kinds.
+	if workload.NewKey(version.WithKind(ref.Kind).GroupKind(), ref.Name).IsDeployment() {
+		return nil
+	}
+	if ref.APIVersion == "" {
+		return fmt.Errorf("spec.scaleTargetRef.apiVersion is missing: set it to the group and version of %s", ref.Kind)
+	}
+	if _, err := workload.NewKinds([]workload.Kind{{APIVersion: ref.APIVersion, Kind: ref.Kind}}); err != nil {
+		return fmt.Errorf("spec.scaleTargetRef has the kind %q and the apiVersion %q, which is not a workload with a replica count: correct them", ref.Kind, ref.APIVersion)
+	}
+	target.APIVersion, target.Kind = ref.APIVersion, ref.Kind
+	d.note(prerequisite, "The chart value config.targetKinds needs the entry {apiVersion: %s, kind: %s}. A custom resource may also need a resource and a replicasPath there (docs/workloads.md).", ref.APIVersion, ref.Kind)
 	return nil
 }
 
-// setBounds takes the names of the source's fields for its notes.
+// setBounds sets a minimum of at least 1, which is lowered later if the draft scales to zero. It takes the
+// names of the source's fields for its notes.
 func (d *draft) setBounds(minField string, low int32, maxField string, high int32) error {
 	if high < max(low, 1) || low < 0 {
 		return fmt.Errorf("spec.%s is %d and spec.%s is %d: set the maximum to at least 1, and the minimum between 0 and the maximum", minField, low, maxField, high)
 	}
 	s := &d.autoScaler.Spec
 	s.MinReplicas, s.MaxReplicas = max(low, 1), min(high, v1alpha1.MaxReplicasCeiling)
-	if low == 0 {
-		d.note(needsReview, "%s is 0, but an AutoScaler does not scale to zero, so minReplicas is 1. A Deployment that is at 0 when it is handed over stays there: scale it to 1 first.", minField)
-	}
 	if high > s.MaxReplicas {
 		d.note(needsReview, "%s is lowered from %d to %d, the most that an AutoScaler allows.", maxField, high, s.MaxReplicas)
 	}

@@ -18,7 +18,6 @@ func TestConvert(t *testing.T) {
 		require.NoError(t, err)
 		return d
 	}
-	const cpu = "type: cpu, metricType: Utilization, metadata: {value: '60'}"
 
 	t.Run("returns an HPA of autoscaling/v1 as autoscaling/v2", func(t *testing.T) {
 		d := converted(t, hpaV1(metricsAnnotation, `[{"type":"Pods","pods":{"metricName":"q","targetAverageValue":"1"}}]`))
@@ -27,13 +26,14 @@ func TestConvert(t *testing.T) {
 		assert.Equal(t, "autoscaling/v2", d.HPA.APIVersion)
 	})
 	t.Run("tells which trigger each metric came from", func(t *testing.T) {
-		d := converted(t, keda(prometheusTrigger("a", "a", ""), "type: azure-queue", cpu))
+		d := converted(t, keda(prometheusTrigger("a", "a", ""), "type: azure-queue", cpuOnly))
 		assert.Equal(t, []int{2, 0}, d.Triggers)
+		assert.Equal(t, []string{"value", "threshold"}, d.TargetKeys)
 		assert.Len(t, d.Untranslated, 1)
 		assert.Nil(t, d.HPA)
 	})
 	t.Run("marks the metric of a formula", func(t *testing.T) {
-		d := converted(t, keda(prometheusTrigger("a", "a", ""), cpu)+"  advanced: {scalingModifiers: {target: '4', formula: a * 2}}\n")
+		d := converted(t, keda(prometheusTrigger("a", "a", ""), cpuOnly)+"  advanced: {scalingModifiers: {target: '4', formula: a * 2}}\n")
 		assert.Equal(t, []int{1, FromFormula}, d.Triggers)
 	})
 }

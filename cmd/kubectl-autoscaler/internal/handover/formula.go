@@ -40,7 +40,7 @@ func (d *draft) applyModifiers(m scalingModifiers, triggers []*trigger, queries 
 	}
 	for _, t := range triggers {
 		switch {
-		case t.Type == "cpu" || t.Type == "memory" || slices.Contains(f.used, t):
+		case t.isResource() || slices.Contains(f.used, t):
 		case t.Type == "cron":
 			d.note(needsReview, "KEDA ignores trigger %s, because the formula of scalingModifiers does not use it. Remove its schedule if you do not want it.", t.id)
 		default:
@@ -48,7 +48,9 @@ func (d *draft) applyModifiers(m scalingModifiers, triggers []*trigger, queries 
 		}
 	}
 	d.note(remark, "scalingModifiers have become the metric %q. As under KEDA, their target replaces those of the triggers.", combined.trigger.id)
-	if m.ActivationTarget != "" {
+	if d.scalesToZero() {
+		d.note(remark, "As under KEDA, scalingModifiers.activationTarget replaces the activation thresholds of the triggers.")
+	} else if m.ActivationTarget != "" {
 		d.note(remark, "scalingModifiers.activationTarget applies only to scaling to zero.")
 	}
 	return []triggerQuery{combined}
@@ -67,6 +69,10 @@ func (f *formula) translate(m scalingModifiers) (triggerQuery, error) {
 	if err != nil {
 		return triggerQuery{}, errors.New("their target is not a number")
 	}
+	activation, isNumber := parseActivation(string(m.ActivationTarget))
+	if !isNumber {
+		return triggerQuery{}, errors.New("their activationTarget is not a number")
+	}
 	if len(m.Formula) > prometheus.MaxTemplateBytes {
 		return triggerQuery{}, errors.New("the formula is too long")
 	}
@@ -76,7 +82,7 @@ func (f *formula) translate(m scalingModifiers) (triggerQuery, error) {
 	}
 	query, err := f.promQL(expression)
 	f.profile.Query = query
-	return triggerQuery{trigger: &trigger{id: "formula", index: FromFormula, MetricType: m.MetricType}, profile: f.profile, target: target}, err
+	return triggerQuery{trigger: &trigger{id: "formula", index: FromFormula, MetricType: m.MetricType}, profile: f.profile, target: target, activation: activation}, err
 }
 
 func (f *formula) promQL(expression ast.Expr) (string, error) {

@@ -13,6 +13,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
+	"example.com/platform/autoscale-operator/scaling/spec"
 )
 
 const hpaHead = `
@@ -92,9 +93,12 @@ func TestFailures(t *testing.T) {
 		return kedaHead + "  triggers: [{type: prometheus, metadata: {" + metadata + "}}]\n"
 	}
 	for name, tc := range map[string]struct{ manifest, want string }{
-		"an HPA of a StatefulSet":         {strings.Replace(hpaHead, "kind: Deployment", "kind: StatefulSet", 1), `scales StatefulSet "web" (apiVersion "apps/v1"), and an AutoScaler scales Deployments only`},
-		"a ScaledObject of a Rollout":     {strings.Replace(kedaHead, "{name: web}", "{name: web, kind: Rollout}", 1), "Deployments only"},
-		"a Deployment of another group":   {strings.Replace(kedaHead, "{name: web}", "{name: web, apiVersion: example.com/v1}", 1), "Deployments only"},
+		"a target without a kind":         {strings.Replace(hpaHead, "kind: Deployment, ", "", 1), "spec.scaleTargetRef.kind is missing"},
+		"a Rollout without its group":     {strings.Replace(hpaHead, "apiVersion: apps/v1, kind: Deployment", "kind: Rollout", 1), "spec.scaleTargetRef.apiVersion is missing"},
+		"a kind with a command":           {strings.Replace(hpaHead, "kind: Deployment", "kind: 'A; id'", 1), "not a workload with a replica count"},
+		"a DaemonSet":                     {strings.Replace(hpaHead, "kind: Deployment", "kind: DaemonSet", 1), "not a workload with a replica count"},
+		"a target's name with a command":  {strings.Replace(hpaHead, "Deployment, name: web", "Deployment, name: 'a; id'", 1), "spec.targetRef.name"},
+		"an activation threshold of text": {prometheus("query: up, threshold: '1', activationThreshold: low"), `metadata.activationThreshold is "low", but must be a number`},
 		"autoscaling/v2beta1":             {strings.Replace(hpaHead, "/v2", "/v2beta1", 1), "no supported cluster serves autoscaling/v2beta1"},
 		"KEDA 1":                          {strings.Replace(kedaHead, "keda.sh", "keda.k8s.io", 1), "the API of KEDA 1"},
 		"an unknown version":              {strings.Replace(hpaHead, "/v2", "/v3", 1), "apiVersion autoscaling/v3 is not supported: use autoscaling/v2"},
@@ -128,6 +132,42 @@ func TestFailures(t *testing.T) {
 			assert.NotRegexp(t, "<nil>|Internal error", complaint)
 		})
 	}
+}
+
+func TestTargets(t *testing.T) {
+	hpa := func(target string) string {
+		return strings.Replace(hpaHead, "apiVersion: apps/v1, kind: Deployment", target, 1)
+	}
+	for name, tc := range map[string]struct{ manifest, want, binding string }{
+		"a Deployment has only its name":     {hpaHead, "{name: web}", "web"},
+		"so has one of a removed API group":  {hpa("apiVersion: extensions/v1beta1, kind: Deployment"), "{name: web}", "web"},
+		"a StatefulSet keeps its kind":       {hpa("apiVersion: apps/v1, kind: StatefulSet"), "{apiVersion: apps/v1, kind: StatefulSet, name: web}", "web.statefulset.apps"},
+		"so does another group's Deployment": {hpa("apiVersion: example.com/v1, kind: Deployment"), "{apiVersion: example.com/v1, kind: Deployment, name: web}", "web.deployment.example.com"},
+		"KEDA's apiVersion defaults to apps/v1": {
+			strings.Replace(kedaHead, "{name: web}", "{name: web, kind: StatefulSet}", 1) + cpuTrigger, "{apiVersion: apps/v1, kind: StatefulSet, name: web}", "web.statefulset.apps",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			a, _, advice := drafted(t, tc.manifest)
+
+			assertYAML(t, tc.want, a.Spec.TargetRef)
+			assert.Contains(t, advice, "wait scalebinding/"+tc.binding+" ")
+			ref := a.Spec.TargetRef
+			assert.Equal(t, ref.Kind != "", strings.Contains(advice, "config.targetKinds needs the entry {apiVersion: "+ref.APIVersion+", kind: "+ref.Kind+"}"))
+		})
+	}
+	t.Run("a drafted profile is for the workload's kind", func(t *testing.T) {
+		metrics := "  metrics: [{type: Pods, pods: {metric: {name: rps}, target: {type: AverageValue, averageValue: 5}}}]\n"
+		a, profiles, _ := drafted(t, hpa("apiVersion: apps/v1, kind: StatefulSet")+metrics, "--metrics=profiles")
+
+		query, err := spec.MetricQuery(a, 0, profiles[0])
+		require.NoError(t, err)
+		assert.Contains(t, query.Load, `kube_pod_owner{namespace="production", owner_kind="StatefulSet", owner_name="web"}`)
+	})
+	t.Run("Flagger's HPA points to the recipe", func(t *testing.T) {
+		_, _, advice := drafted(t, withMetadata(hpaHead, "{name: web-primary, ownerReferences: [{apiVersion: flagger.app/v1beta1, kind: Canary, name: web}]}"))
+		assert.Contains(t, advice, "docs/gitops.md#flagger")
+	})
 }
 
 func TestArguments(t *testing.T) {
@@ -193,7 +233,7 @@ func TestSeveralAutoscalers(t *testing.T) {
 		dir := t.TempDir()
 		require.NoError(t, os.Mkdir(filepath.Join(dir, "sub"), 0o700))
 		for name, text := range map[string]string{
-			"a.yaml": other, "sub/b.yaml": kedaHead + cpuTrigger, "sub/c.yaml": generated, "sub/d.yaml": strings.Replace(hpaHead, "/v2", "/v2beta1", 1),
+			"a.yaml": other, "sub/b.yaml": kedaHead + cpuTrigger + "  typo: 1\n", "sub/c.yaml": generated, "sub/d.yaml": strings.Replace(hpaHead, "/v2", "/v2beta1", 1),
 		} {
 			require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600))
 		}
@@ -248,7 +288,9 @@ func TestSeveralAutoscalers(t *testing.T) {
 		_, advice, _ := run(t, hpaHead+"---"+hpaHead)
 		assert.Contains(t, advice, "has the same name")
 		_, advice, _ = run(t, hpaHead+"---"+withMetadata(hpaHead, "{name: second, namespace: production}"))
-		assert.Contains(t, advice, "scales the same Deployment")
+		assert.Contains(t, advice, "scales the same workload")
+		_, advice, _ = run(t, hpaHead+"---"+withMetadata(strings.Replace(hpaHead, "Deployment", "StatefulSet", 1), "{name: second, namespace: production}"))
+		assert.NotContains(t, advice, "scales the same")
 	})
 }
 

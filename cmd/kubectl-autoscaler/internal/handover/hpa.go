@@ -42,8 +42,15 @@ func (d *draft) fromHPASpec(metadata *metav1.ObjectMeta, hpa *autoscalingv2.Hori
 	if len(metrics) > maxMetrics {
 		return fmt.Errorf("it has %d metrics, and an AutoScaler can have %d: remove some", len(metrics), maxMetrics)
 	}
+	if ptr.Deref(hpa.MinReplicas, 1) == 0 {
+		d.setHPAZero(metrics)
+	}
 	for i := range metrics {
-		if err := d.addHPAMetric("", &metrics[i]); err != nil {
+		err := d.addHPAMetric("", &metrics[i])
+		if err == nil && wakesHPA(metrics[i]) {
+			err = d.setActivation(0) // an HPA asks for a replica as soon as the metric is above 0
+		}
+		if err != nil {
 			return fmt.Errorf("spec.metrics[%d]: %w", i, err)
 		}
 	}

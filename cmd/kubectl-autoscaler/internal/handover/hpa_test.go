@@ -64,11 +64,6 @@ func TestHPAMetrics(t *testing.T) {
 }
 
 func TestBounds(t *testing.T) {
-	t.Run("reports scaling to zero", func(t *testing.T) {
-		a, _, advice := drafted(t, strings.Replace(hpaHead, "minReplicas: 2", "minReplicas: 0", 1))
-		assert.Equal(t, int32(1), a.Spec.MinReplicas)
-		assert.Contains(t, advice, "does not scale to zero")
-	})
 	t.Run("names the value that raises the platform's limit", func(t *testing.T) {
 		a, _, advice := drafted(t, strings.Replace(hpaHead, "maxReplicas: 20", "maxReplicas: 2000", 1))
 		assert.Equal(t, int32(2000), a.Spec.MaxReplicas)
@@ -154,7 +149,7 @@ func TestMetricsAsProfiles(t *testing.T) {
 			i := slices.IndexFunc(ofChart, func(p *v1alpha1.MetricProfile) bool { return p.Name == tc.profile })
 			require.GreaterOrEqual(t, i, 0)
 			query := strings.ReplaceAll(ofChart[i].Spec.Query, `, pod!="<others>"`, "") // this matcher has no effect on the result
-			assert.Contains(t, strings.Join(strings.Fields(query), " "), strings.Join(strings.Fields(podsOfTarget), " "))
+			assert.Contains(t, strings.Join(strings.Fields(query), " "), strings.Join(strings.Fields(podsOfTarget("StatefulSet")), " "))
 		})
 	}
 	t.Run("guesses the queries of an adapter", func(t *testing.T) {
@@ -169,7 +164,7 @@ func TestMetricsAsProfiles(t *testing.T) {
 
 		require.Len(t, profiles, 3)
 		assert.Equal(t, `sum({__name__="queue-length", namespace=$namespace, app_io_queue="orders", zone!~"a\\.1|b"})`, profiles[0].Spec.Query)
-		assert.Equal(t, "sum(http_requests{namespace=$namespace}"+podsOfTarget+")", profiles[1].Spec.Query)
+		assert.Equal(t, "sum(http_requests{namespace=$namespace}"+podsOfTarget("")+")", profiles[1].Spec.Query)
 		var got []string
 		for i, m := range a.Spec.Metrics {
 			assert.Equal(t, profiles[i].Name, m.MetricProfileRef)

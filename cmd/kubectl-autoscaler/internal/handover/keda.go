@@ -54,8 +54,9 @@ type kedaFallback struct {
 
 // KEDA's defaults.
 const (
-	kedaMaxReplicas    = 100
-	kedaPollingSeconds = 30
+	kedaMaxReplicas     = 100
+	kedaPollingSeconds  = 30
+	kedaCooldownSeconds = 300
 )
 
 const (
@@ -63,9 +64,23 @@ const (
 	pausedReplicasAnnotation = "autoscaling.keda.sh/paused-replicas"
 	pausedScaleInAnnotation  = "autoscaling.keda.sh/paused-scale-in"
 	pausedScaleOutAnnotation = "autoscaling.keda.sh/paused-scale-out"
+
+	forceActivationAnnotation = "autoscaling.keda.sh/force-activation"
 )
 
+// fromScaledObject starts over without scaling to zero if it turns out that the draft could miss waiting work.
 func (d *draft) fromScaledObject() error {
+	err := d.translateScaledObject(true)
+	reason, cannotWake := errors.AsType[cannotWakeError](err)
+	if !cannotWake {
+		return err
+	}
+	*d = *newDraft(d.source, d.settings)
+	d.noteStaysAwake(reason)
+	return d.translateScaledObject(false)
+}
+
+func (d *draft) translateScaledObject(allowZero bool) error {
 	object, err := decodeSource[scaledObject](d)
 	if err != nil {
 		return err
@@ -86,10 +101,19 @@ func (d *draft) fromScaledObject() error {
 	if len(s.Triggers) > maxMetrics+maxSchedules {
 		return fmt.Errorf("it has %d triggers, and an AutoScaler can have %d metrics and %d schedules: remove some", len(s.Triggers), maxMetrics, maxSchedules)
 	}
+	switch {
+	case !allowZero || !s.wantsZero():
+		d.noteUnusedZeroSettings(s)
+	case isAnnotationOn(object.Annotations, forceActivationAnnotation):
+		return cannotWakeError("the annotation " + forceActivationAnnotation + " keeps it active")
+	default:
+		d.setKEDAZero(s)
+	}
 	if err := d.addTriggers(s.Triggers, s.Advanced.ScalingModifiers); err != nil {
 		return err
 	}
 	d.setBehavior(s.Advanced.HPA.Behavior)
+	d.noteKEDAZeroDifferences(s)
 	d.setPauses(object.Annotations)
 	d.setFallback(s)
 	d.noteKEDASettings(s)
@@ -104,10 +128,6 @@ func (d *draft) noteKEDASettings(s *scaledObjectSpec) {
 		text  string
 	}{
 		{s.Advanced.Restore, prerequisite, "restoreToOriginalReplicaCount would reset the replica count when the ScaledObject is deleted. Set it to false in the ScaledObject's manifest, and apply that before you take over."},
-		{s.IdleReplicaCount != nil, needsReview, "idleReplicaCount is not translated, because an AutoScaler does not scale to zero. An idle Deployment keeps minReplicas. One that is at 0 when it is handed over stays there: scale it to 1 first."},
-		{s.CooldownPeriod != nil, remark, "cooldownPeriod applies only to scaling to zero. The scale-down window delays every other scale-down, as it does under KEDA."},
-		{s.InitialCooldownPeriod != nil, remark, "initialCooldownPeriod applies only to scaling to zero."},
-		{s.PollingInterval != nil, remark, "pollingInterval is not needed: KEDA's HPA reads its metrics every 15 s regardless, and so does the AutoScaler."},
 		{s.Advanced.HPA.Name != "", remark, "horizontalPodAutoscalerConfig.name is not needed, because an AutoScaler creates no HPA."},
 		{s.ScaleTargetRef.EnvSourceContainerName != "", remark, "envSourceContainerName is not needed, because an AutoScaler reads no environment variables."},
 	} {
@@ -117,24 +137,28 @@ func (d *draft) noteKEDASettings(s *scaledObjectSpec) {
 	}
 }
 
+// isAnnotationOn follows KEDA, which treats anything but a false value as true.
+func isAnnotationOn(annotations map[string]string, key string) bool {
+	text, found := annotations[key]
+	value, err := strconv.ParseBool(text)
+	return found && (value || err != nil)
+}
+
 func (d *draft) setPauses(annotations map[string]string) {
-	// KEDA treats anything but a false value as true.
-	isOn := func(key string) bool {
-		text, found := annotations[key]
-		value, err := strconv.ParseBool(text)
-		return found && (value || err != nil)
-	}
 	s := &d.autoScaler.Spec
 	if replicas, pinned := annotations[pausedReplicasAnnotation]; pinned {
 		s.Paused, s.PauseReason = true, "the ScaledObject had "+pausedReplicasAnnotation
 		d.note(needsReview, "The ScaledObject is paused at %s replicas (paused-replicas), so the draft has paused: true. That leaves the count as it is, but does not enforce it. Remove paused to resume scaling.", replicas)
-	} else if isOn(pausedAnnotation) {
+		if replicas == "0" && !d.scalesToZero() {
+			d.note(needsReview, "When its pause ends, KEDA raises a workload from 0 to its minimum. An AutoScaler leaves it stopped, so scale it to 1 when you resume.")
+		}
+	} else if isAnnotationOn(annotations, pausedAnnotation) {
 		s.Paused, s.PauseReason = true, "the ScaledObject had "+pausedAnnotation
 		d.note(remark, "The ScaledObject is paused, so the draft has paused: true. Remove it to resume scaling.")
 	}
 	b := cmp.Or(s.Behavior, &v1alpha1.Behavior{})
 	disable := func(annotation, direction string, rules **v1alpha1.ScalingRules) {
-		if isOn(annotation) {
+		if isAnnotationOn(annotations, annotation) {
 			s.Behavior, *rules = b, cmp.Or(*rules, &v1alpha1.ScalingRules{})
 			previous := cmp.Or((*rules).SelectPolicy, v1alpha1.SelectMax)
 			(*rules).SelectPolicy = v1alpha1.SelectDisabled
@@ -143,6 +167,9 @@ func (d *draft) setPauses(annotations map[string]string) {
 	}
 	disable(pausedScaleInAnnotation, "scaleDown", &b.ScaleDown)
 	disable(pausedScaleOutAnnotation, "scaleUp", &b.ScaleUp)
+	if d.scalesToZero() && isAnnotationOn(annotations, pausedScaleOutAnnotation) {
+		d.note(needsReview, "Unlike %s, selectPolicy: Disabled still wakes an idle workload. To keep it at 0, set paused: true.", pausedScaleOutAnnotation)
+	}
 }
 
 // setFallback never lowers the count, because missing data does not mean that the load is low.

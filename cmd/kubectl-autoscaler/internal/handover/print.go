@@ -8,6 +8,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/yaml"
+
+	"example.com/platform/autoscale-operator/binding/workload"
 )
 
 // writeManifests writes the drafts as YAML, each with its profiles first.
@@ -62,9 +64,9 @@ func (r *result) writeReport(w io.Writer) {
 	}
 	if isSingle {
 		a := r.drafts[0].autoScaler
-		writeSteps(w, a.Namespace, a.Name, a.Spec.TargetRef.Name, strings.Replace(r.drafts[0].source.reference(), "/", " ", 1))
+		writeSteps(w, a.Namespace, a.Name, workload.KeyOf(a.Spec.TargetRef).BindingName(), strings.Replace(r.drafts[0].source.reference(), "/", " ", 1))
 	} else {
-		writeSteps(w, "NAMESPACE", "NAME", "DEPLOYMENT", "KIND NAME")
+		writeSteps(w, "NAMESPACE", "NAME", "BINDING", "KIND NAME")
 	}
 	if !isSingle || r.generated+len(r.unrendered) > 0 {
 		r.writeSummary(w)
@@ -102,7 +104,7 @@ func (r *result) writeNotes(w io.Writer, kind noteKind, heading string, withSour
 }
 
 // writeSteps changes the AutoScaler through its manifest, because the next apply would undo a patch.
-func writeSteps(w io.Writer, namespace, name, target, old string) {
+func writeSteps(w io.Writer, namespace, name, binding, old string) {
 	kubectl := "kubectl"
 	if namespace != "" {
 		kubectl += " -n " + namespace
@@ -125,8 +127,8 @@ To roll back, set dryRun: true in the manifest and apply it. Wait until the guar
 autoscaler, and delete the AutoScaler.
        %[1]s wait scalebinding/%[3]s --for=jsonpath='{.spec.guard}'=Open --timeout=60s
 
-If a manifest or chart sets spec.replicas of the Deployment, see docs/gitops.md.
-`, kubectl, name, target, old)
+If a manifest or chart sets the replica count of the workload, see docs/gitops.md.
+`, kubectl, name, binding, old)
 }
 
 func (r *result) writeSummary(w io.Writer) {

@@ -33,6 +33,9 @@ func (d *draft) addProfile(name string, from v1alpha1.MetricProfileSpec, target 
 	if a.Namespace == "" {
 		d.note(prerequisite, "The source has no namespace, so the draft's MetricProfiles allow every namespace. Pass -n NAMESPACE to restrict them, or edit allowedNamespaces.")
 	}
+	if kind := a.Spec.TargetRef.Kind; kind != "" {
+		p.Spec.TargetKinds = []v1alpha1.KindName{v1alpha1.KindName(kind)}
+	}
 	allowRange(p)
 	a.Spec.Metrics[len(a.Spec.Metrics)-1].MetricProfileRef = p.Name
 	d.profiles = append(d.profiles, p)
@@ -66,7 +69,7 @@ func (d *draft) addAsProfile(m *v1alpha1.MetricSpec) error {
 		d.note(needsReview, "The HPA measures the %s of container %q alone, while the chart's MetricProfile measures all containers. Compare the two in the dry run.", m.ContainerResource.Name, m.ContainerResource.Container)
 		return d.addChartProfile(m.ContainerResource.Name, target.Type, value)
 	case m.Pods != nil:
-		return d.addGuessedProfile(m.Pods.Metric, podsOfTarget, target.Type, value)
+		return d.addGuessedProfile(m.Pods.Metric, podsOfTarget(d.autoScaler.Spec.TargetRef.Kind), target.Type, value)
 	case m.Object != nil:
 		object := m.Object.DescribedObject
 		d.note(needsReview, "Metric %q describes %s %q. Select that object in the query of its profile.", m.Name, object.Kind, object.Name)
@@ -100,11 +103,18 @@ func (d *draft) addChartProfile(resource v1alpha1.ResourceName, targetType v1alp
 	return nil
 }
 
-// podsOfTarget selects the series of the Deployment's pods, as the chart's MetricProfiles do.
-const podsOfTarget = ` and on (pod) (
+// podsOfTarget selects the series of the workload's pods, as the chart's MetricProfiles do. For a Deployment, whose
+// kind is empty, it avoids $target_kind, which older operators do not know.
+func podsOfTarget(kind string) string {
+	const throughReplicaSets = ` and on (pod) (
   label_replace(kube_pod_owner{namespace=$namespace, owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")
-  and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind="Deployment", owner_name=$target}
-)`
+  and on (replicaset) kube_replicaset_owner{namespace=$namespace, owner_kind=%s, owner_name=$target}
+`
+	if kind == "" {
+		return fmt.Sprintf(throughReplicaSets, `"Deployment"`) + ")"
+	}
+	return fmt.Sprintf(throughReplicaSets, "$target_kind") + "  or kube_pod_owner{namespace=$namespace, owner_kind=$target_kind, owner_name=$target}\n)"
+}
 
 // addGuessedProfile guesses the query from the metric's name. The real one is in the adapter's rules.
 func (d *draft) addGuessedProfile(m v1alpha1.MetricIdentifier, filter string, targetType v1alpha1.MetricTargetType, value float64) error {

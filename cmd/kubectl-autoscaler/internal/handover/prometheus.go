@@ -17,6 +17,7 @@ import (
 func (d *draft) prometheusQuery(t *trigger, defaultThreshold string) *triggerQuery {
 	a := d.autoScaler
 	q := &triggerQuery{trigger: t, target: t.takeTarget("threshold", defaultThreshold)}
+	q.activation = d.takeActivation(t, "activationThreshold")
 	q.profile.Query = withPlaceholders(t.takeRequired("query"), a.Namespace, a.Spec.TargetRef.Name)
 	q.profile.Endpoint = d.endpointFor(t)
 	q.profile.TimeoutSeconds = d.timeoutSeconds(t)
@@ -24,6 +25,8 @@ func (d *draft) prometheusQuery(t *trigger, defaultThreshold string) *triggerQue
 	switch ignoresNull := t.takeBool("ignoreNullValues", true); {
 	case ignoresNull && isExplicit:
 		q.profile.OnEmpty = v1alpha1.EmptyZero
+	case ignoresNull && d.scalesToZero():
+		d.note(needsReview, "By default KEDA treats an empty result of trigger %s as 0, while an AutoScaler keeps the workload awake. If the query is empty whenever there is no work, set onEmpty: Zero in its MetricProfile, or it never scales to zero.", t.id)
 	case ignoresNull:
 		d.note(remark, "By default KEDA treats an empty result of trigger %s as 0, while an AutoScaler does not scale down on it. If the query is empty whenever the service is idle, set onEmpty: Zero in its MetricProfile.", t.id)
 	}
@@ -101,7 +104,7 @@ const promQLString = `"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|` + "`[^`]*`"
 // equalityMatcher also matches other strings and comments, so that their content is not taken for a matcher.
 var equalityMatcher = regexp.MustCompile(`(([a-zA-Z_]\w*)\s*=\s*)(` + promQLString + `)|` + promQLString + `|#.*`)
 
-// withPlaceholders replaces the values of matchers that name the namespace or the Deployment with $namespace
+// withPlaceholders replaces the values of matchers that name the namespace or the workload with $namespace
 // and $target. The rendered query stays the same.
 func withPlaceholders(query, namespace, target string) string {
 	return equalityMatcher.ReplaceAllStringFunc(query, func(match string) string {

@@ -135,7 +135,7 @@ func (e embedded) MarshalJSON() ([]byte, error) {
 
 func (g generator) hpa() fields {
 	spec := fields{
-		"scaleTargetRef": fields{"apiVersion": "apps/v1", "kind": "Deployment", "name": g.name()},
+		"scaleTargetRef": fields{"apiVersion": "apps/v1", "kind": g.oneOf("Deployment", "StatefulSet"), "name": g.name()},
 		"minReplicas?":   g.oneOf(0, 2, 5), "maxReplicas": g.oneOf(5, 2000, 1<<31-1), "misspelled?": g.flag(),
 	}
 	version, annotations := "autoscaling/v1", fields{}
@@ -151,6 +151,7 @@ func (g generator) hpa() fields {
 
 func (g generator) trigger() fields {
 	number := g.oneOf("1", "20", "3000")
+	activation := func() *choice { return g.oneOf("0", "7", "5000") }
 	settings := map[string]fields{
 		"memory": {"value": number, "containerName?": g.oneOf("a", "b")},
 		"cron": {
@@ -158,21 +159,22 @@ func (g generator) trigger() fields {
 			"timezone": g.oneOf("UTC", "Asia/Kolkata"), "desiredReplicas": g.oneOf("1", "4"),
 		},
 		"prometheus": {
-			"serverAddress": g.oneOf("http://a:9090", "https://b/x"), "threshold": g.oneOf("0.3333333", "1e3", "1e15"), "activationThreshold?": number,
+			"serverAddress": g.oneOf("http://a:9090", "https://b/x"), "threshold": g.oneOf("0.3333333", "1e3", "1e15"), "activationThreshold?": g.oneOf("0", "0.5", "-1", "1e15"),
 			"query":      g.oneOf(`sum(rate(a{namespace="shop", app='web'}[1m]))`, "max_over_time(a[2d])\n", `vector(1) # "`, `a{b=~"c$"}`),
 			"namespace?": g.name(), "customHeaders?": g.oneOf("A=1", "A=2"), "queryParameters?": g.oneOf("a=1", "a=2"), "ignoreNullValues?": g.flag(),
 			"unsafeSsl?": g.flag(), "timeout?": g.oneOf("1000", "30s"), "authModes?": g.oneOf("basic", "tls"), "metricName?": g.text(), "futureSetting?": g.flag(),
 		},
 		"rabbitmq": {
 			"queueName": g.text(), "mode": g.oneOf("QueueLength", "MessageRate"), "value": number, "host?": g.oneOf("amqp://a/b", "amqp://c/b"),
-			"vhostName?": g.text(), "operation?": g.oneOf("sum", "avg"), "activationValue?": number,
+			"vhostName?": g.text(), "operation?": g.oneOf("sum", "avg"), "activationValue?": activation(),
 		},
 		"kafka": {
-			"bootstrapServers": g.name(), "consumerGroup": g.text(), "topicFromEnv?": g.oneOf("A", "B"), "lagThreshold?": number, "allowIdleConsumers?": g.flag(),
-			"offsetResetPolicy?": g.oneOf("earliest", "latest"), "excludePersistentLag?": g.flag(), "partitionLimitation?": g.oneOf("1", "2-9"),
+			"bootstrapServers": g.name(), "consumerGroup": g.text(), "topicFromEnv?": g.oneOf("A", "B"), "lagThreshold?": number, "activationLagThreshold?": activation(), "scaleToZeroOnInvalidOffset?": g.flag(),
+			"allowIdleConsumers?": g.flag(),
+			"offsetResetPolicy?":  g.oneOf("earliest", "latest"), "excludePersistentLag?": g.flag(), "partitionLimitation?": g.oneOf("1", "2-9"),
 		},
-		"redis":         {"addressFromEnv": g.oneOf("A", "B"), "listName": g.text(), "listLength?": number, "databaseIndex?": g.oneOf("0", "3"), "enableTLS?": g.flag()},
-		"aws-sqs-queue": {"queueURL": g.oneOf("https://sqs/1/a", "b"), "awsRegion": g.oneOf("a", "b"), "queueLength?": number, "scaleOnInFlight?": g.flag(), "scaleOnDelayed?": g.flag()},
+		"redis":         {"addressFromEnv": g.oneOf("A", "B"), "listName": g.text(), "listLength?": number, "activationListLength?": activation(), "databaseIndex?": g.oneOf("0", "3"), "enableTLS?": g.flag()},
+		"aws-sqs-queue": {"queueURL": g.oneOf("https://sqs/1/a", "b"), "awsRegion": g.oneOf("a", "b"), "queueLength?": number, "activationQueueLength?": activation(), "scaleOnInFlight?": g.flag(), "scaleOnDelayed?": g.flag()},
 	}
 	kind := slices.Sorted(maps.Keys(settings))[g.IntN(len(settings))]
 	t := fields{"type": kind, "name?": g.oneOf("Ünï", "-", strings.Repeat("t", 100)), "metadata": g.object(settings[kind])}
@@ -188,14 +190,14 @@ func (g generator) trigger() fields {
 
 func (g generator) scaledObject() fields {
 	annotations := fields{}
-	for _, key := range []string{pausedScaleInAnnotation, pausedScaleOutAnnotation, "autoscaling.keda.sh/force-activation"} {
+	for _, key := range []string{pausedScaleInAnnotation, pausedScaleOutAnnotation, forceActivationAnnotation} {
 		annotations[key+"?"] = g.flag()
 	}
 	maps.Copy(annotations, g.pick(fields{pausedAnnotation: g.flag()}, fields{pausedReplicasAnnotation: g.oneOf("0", "3")}, fields{}))
 	return fields{"apiVersion": "keda.sh/v1alpha1", "kind": kindScaledObject, "metadata": g.metadata(annotations), "spec": g.object(fields{
-		"scaleTargetRef":   g.object(fields{"name": g.name(), "envSourceContainerName?": g.oneOf("a", "b")}),
+		"scaleTargetRef":   g.object(fields{"name": g.name(), "kind?": g.oneOf("Deployment", "StatefulSet"), "envSourceContainerName?": g.oneOf("a", "b")}),
 		"minReplicaCount?": g.oneOf(0, 2), "maxReplicaCount?": g.oneOf(5, 2000), "idleReplicaCount?": g.oneOf(0, 1),
-		"pollingInterval?": g.oneOf(1, 60), "cooldownPeriod?": g.oneOf(0, 60), "initialCooldownPeriod?": g.oneOf(0, 60),
+		"pollingInterval?": g.oneOf(1, 60), "cooldownPeriod?": g.oneOf(0, 60, 1<<31-1), "initialCooldownPeriod?": g.oneOf(0, 60),
 		"triggers": g.list(g.trigger),
 		"fallback?": g.object(fields{
 			"failureThreshold": g.oneOf(1, 100), "replicas": g.oneOf(0, 3),
@@ -241,6 +243,7 @@ func requireValid(t *testing.T, manifests, source string) {
 	require.NoError(t, os.WriteFile(config, []byte(`
 limits: {maxReplicas: 100000}
 metricsAPIs: {custom: true, external: true}
+targetKinds: [{apiVersion: apps/v1, kind: StatefulSet}]
 endpoints: [{name: main, url: "http://a"}, {name: main-2, url: "http://b"}, {name: main-3, url: "http://c"}]`), 0o600))
 	var out bytes.Buffer
 	streams := cli.Streams{In: strings.NewReader(manifests), Out: &out, Err: &out}
@@ -272,6 +275,10 @@ func TestGeneratedAutoscalers(t *testing.T) {
 				}
 				out, advice, source := convert()
 				requireValid(t, out, source)
+				if strings.Contains(out, "minReplicas: 0\n") {
+					assert.Contains(t, out, "startIdle: true", "an idle workload must still wake after the handover")
+					assert.GreaterOrEqual(t, strings.Count(out, "activationThreshold:"), strings.Count(out, "kind: MetricProfile"), "every query must wake it")
+				}
 				assert.NotRegexp(t, `(?m): null$|<nil>|Internal error|%!`, out+advice)
 
 				// A field is accounted for if changing it changes the draft or the notes, or if a note names it.

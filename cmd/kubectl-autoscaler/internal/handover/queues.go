@@ -16,15 +16,19 @@ type queue struct {
 	exporter string
 	// connection lists the settings for reaching the broker, which is now the exporter's job.
 	connection []string
-	// query takes the trigger's other settings. It counts a series once, even if several exporters report it.
-	query func(d *draft, t *trigger) (query string, target float64, err error)
+	// activationKey is the setting that has the activation threshold.
+	activationKey string
+	// translate sets the query and the target from the trigger's other settings. The query counts a series once, even
+	// if several exporters report it.
+	translate func(d *draft, t *trigger, q *triggerQuery) error
 }
 
 var (
 	kafka = queue{
-		exporter:   "kafka_exporter (danielqsj/kafka_exporter)",
-		connection: []string{"bootstrapServers", "version", "tls", "unsafeSsl", "sasl", "saslTokenProvider", "awsRegion", "fullMetadata"},
-		query:      (*draft).kafkaLag,
+		exporter:      "kafka_exporter (danielqsj/kafka_exporter)",
+		connection:    []string{"bootstrapServers", "version", "tls", "unsafeSsl", "sasl", "saslTokenProvider", "awsRegion", "fullMetadata"},
+		activationKey: "activationLagThreshold",
+		translate:     (*draft).kafkaLag,
 	}
 	redis = queue{
 		exporter: "redis_exporter (oliver006/redis_exporter) with the list in --check-single-keys",
@@ -32,40 +36,42 @@ var (
 			"address", "addresses", "host", "hosts", "port", "ports", "username", "password",
 			"sentinelUsername", "sentinelPassword", "sentinelMaster", "enableTLS", "unsafeSsl",
 		},
-		query: (*draft).redisListLength,
+		activationKey: "activationListLength",
+		translate:     (*draft).redisListLength,
 	}
 	// queues is indexed by the type of trigger.
 	queues = map[string]queue{
 		"kafka": kafka, "apache-kafka": kafka,
 		"redis": redis, "redis-cluster": redis, "redis-sentinel": redis,
 		"rabbitmq": {
-			exporter:   "/metrics/per-object of RabbitMQ's rabbitmq_prometheus plugin",
-			connection: []string{"host", "username", "password", "unsafeSsl", "timeout", "pageSize"},
-			query:      (*draft).rabbitMQQueue,
+			exporter:      "/metrics/per-object of RabbitMQ's rabbitmq_prometheus plugin",
+			connection:    []string{"host", "username", "password", "unsafeSsl", "timeout", "pageSize"},
+			activationKey: "activationValue",
+			translate:     (*draft).rabbitMQQueue,
 		},
 		"aws-sqs-queue": {
-			exporter:   "YACE (prometheus-community/yet-another-cloudwatch-exporter) with the Average of the queue's ApproximateNumberOfMessages metrics",
-			connection: []string{"awsEndpoint", "identityOwner", "awsAccessKeyID", "awsSecretAccessKey"},
-			query:      (*draft).sqsQueueLength,
+			exporter:      "YACE (prometheus-community/yet-another-cloudwatch-exporter) with the Average of the queue's ApproximateNumberOfMessages metrics",
+			connection:    []string{"awsEndpoint", "identityOwner", "awsAccessKeyID", "awsSecretAccessKey"},
+			activationKey: "activationQueueLength",
+			translate:     (*draft).sqsQueueLength,
 		},
 	}
 )
 
 func (d *draft) queueQuery(t *trigger, from queue) (*triggerQuery, error) {
-	query, target, err := from.query(d, t)
-	if err != nil {
+	q := &triggerQuery{trigger: t, activation: d.takeActivation(t, from.activationKey)}
+	q.profile.Endpoint = d.endpoint
+	if err := from.translate(d, t, q); err != nil {
 		return nil, err
 	}
 	d.note(prerequisite, "For trigger %s, the Prometheus of endpoint %q must scrape %s. If it scrapes several brokers, add a label to the query that selects this one.", t.id, d.endpoint, from.exporter)
 	if connection := t.takeCredentials(from.connection...); len(connection) > 0 {
 		d.note(remark, "The connection settings of trigger %s belong in the exporter: %s.", t.id, strings.Join(connection, ", "))
 	}
-	q := &triggerQuery{trigger: t, target: target}
-	q.profile.Endpoint, q.profile.Query = d.endpoint, query
 	return q, nil
 }
 
-// takeName returns a setting that KEDA can also read from the environment of the Deployment. In that case it returns
+// takeName returns a setting that KEDA can also read from the environment of the workload. In that case it returns
 // a placeholder that matches no series, so the count holds until the user has replaced it.
 func (d *draft) takeName(t *trigger, key string) string {
 	value, variable := t.take(key), t.take(key+"FromEnv")
@@ -85,7 +91,7 @@ func (d *draft) takeRequiredName(t *trigger, key string) string {
 	return name
 }
 
-func (d *draft) rabbitMQQueue(t *trigger) (query string, target float64, err error) {
+func (d *draft) rabbitMQQueue(t *trigger, q *triggerQuery) error {
 	host, err := url.Parse(string(t.Metadata["host"]))
 	if err != nil {
 		host = &url.URL{}
@@ -106,25 +112,34 @@ func (d *draft) rabbitMQQueue(t *trigger) (query string, target float64, err err
 	if t.Metadata[targetKey] == "" && t.Metadata["queueLength"] != "" {
 		targetKey = "queueLength" // the deprecated form
 	}
-	target = t.takeTarget(targetKey, "20")
+	q.target = t.takeTarget(targetKey, "20")
 	t.take("queueLength")
-	withVhost := func(label string) []string {
-		if vhost := d.rabbitMQVhost(t, host); vhost != "" {
-			return append(matchers, equals(label, vhost))
+	if mode != "QueueLength" && mode != "MessageRate" {
+		return unsupportedError("write a MetricProfile for its mode " + mode)
+	}
+	vhost := d.rabbitMQVhost(t, host)
+	series := func(metric, vhostLabel string) string {
+		if vhost == "" {
+			return selector(metric, matchers...)
 		}
-		return matchers
+		return selector(metric, append(matchers, equals(vhostLabel, vhost))...)
 	}
-	switch mode {
-	case "QueueLength":
-		series := selector(d.rabbitMQLengthMetric(t, host, usesRegex), withVhost("vhost")...)
-		return fmt.Sprintf("%s(max by (vhost, queue) (%s))", operation, series), target, nil
-	case "MessageRate":
-		t.takePresent("protocol", "excludeUnacknowledged") // KEDA reads every rate over HTTP
-		d.note(needsReview, "RabbitMQ exports the publish rate of trigger %s per open channel, so the query misses publishers whose channels are short-lived. Compare it with KEDA's in the dry run.", t.id)
-		series := selector("rabbitmq_queue_messages_published_total", withVhost("queue_vhost")...)
-		return fmt.Sprintf("%s(sum by (queue_vhost, queue) (rate(%s[2m])))", operation, series), target, nil
+	length := func(metric string) string {
+		return fmt.Sprintf("%s(max by (vhost, queue) (%s))", operation, series(metric, "vhost"))
 	}
-	return "", 0, unsupportedError("write a MetricProfile for its mode " + mode)
+	if mode == "QueueLength" {
+		q.profile.Query = length(d.rabbitMQLengthMetric(t, host, usesRegex))
+		return nil
+	}
+	t.takePresent("protocol", "excludeUnacknowledged") // KEDA reads every rate over HTTP
+	d.note(needsReview, "RabbitMQ exports the publish rate of trigger %s per open channel, so the query misses publishers whose channels are short-lived. Compare it with KEDA's in the dry run.", t.id)
+	q.profile.Query = fmt.Sprintf("%s(sum by (queue_vhost, queue) (rate(%s[2m])))", operation, series("rabbitmq_queue_messages_published_total", "queue_vhost"))
+	if d.scalesToZero() {
+		// Without an open channel there is no rate. It counts as 0 as long as the queue itself is reported.
+		q.alsoWakesOn = length("rabbitmq_queue_messages")
+		q.profile.Query += "\nor 0 * " + q.alsoWakesOn
+	}
+	return nil
 }
 
 // rabbitMQLengthMetric follows KEDA, which counts unacknowledged messages over HTTP but not over AMQP.
@@ -155,7 +170,7 @@ func (d *draft) rabbitMQVhost(t *trigger, host *url.URL) string {
 	return ""
 }
 
-func (d *draft) kafkaLag(t *trigger) (query string, target float64, err error) {
+func (d *draft) kafkaLag(t *trigger, q *triggerQuery) error {
 	matchers := []string{equals("consumergroup", d.takeRequiredName(t, "consumerGroup"))}
 	if topics := splitList(d.takeName(t, "topic")); len(topics) == 1 {
 		matchers = append(matchers, equals("topic", topics[0]))
@@ -165,26 +180,44 @@ func (d *draft) kafkaLag(t *trigger) (query string, target float64, err error) {
 	if partitions := t.takePartitions(); len(partitions) > 0 {
 		matchers = append(matchers, "partition=~"+anyOf(partitions))
 	}
-	if offsets := t.takePresent("offsetResetPolicy", "scaleToZeroOnInvalidOffset"); len(offsets) > 0 {
-		d.note(remark, "In trigger %s, a partition without a committed offset counts as having no lag, regardless of %s.", t.id, strings.Join(offsets, " and "))
-	}
 	for _, key := range []string{"excludePersistentLag", "ensureEvenDistributionOfPartitions"} {
 		if t.takeBool(key, false) {
 			d.note(needsReview, "%s of trigger %s is not translated.", key, t.id)
 		}
 	}
-	target = t.takeTarget("lagThreshold", "10")
-	// The exporter reports -1 for a partition without a committed offset.
-	lag := fmt.Sprintf("max by (topic, partition) (clamp_min(%s, 0))", selector("kafka_consumergroup_lag", matchers...))
+	q.target = t.takeTarget("lagThreshold", "10")
+	lag := d.kafkaPartitionLag(t, selector("kafka_consumergroup_lag", matchers...))
 	consumers := "count(" + lag + ")"
 	allowsIdle := t.takeBool("allowIdleConsumers", false)
 	if t.takeBool("limitToPartitionsWithLag", false) {
 		consumers = "sum(" + lag + " > bool 0)"
 	} else if allowsIdle {
-		return "sum(" + lag + ")", target, nil
+		q.profile.Query = "sum(" + lag + ")"
+		return nil
 	}
 	d.note(remark, "Like KEDA, the query of trigger %s asks for at most one replica per partition. It contains the lagThreshold for that, so change it together with targetPerReplica.", t.id)
-	return fmt.Sprintf("clamp_max(\n  sum(%s),\n  %s * scalar(%s)\n)", lag, decimal(target), consumers), target, nil
+	limit := fmt.Sprintf("%s * scalar(%s)", decimal(q.target), consumers)
+	if q.activation >= q.target {
+		// KEDA compares the lag with the activation threshold before it applies the limit.
+		d.note(remark, "So that trigger %s can wake the workload, its query allows a lag just above activationThreshold even with few partitions. Change the two together.", t.id)
+		limit = fmt.Sprintf("scalar(clamp_min(%s * %s, %s))", decimal(q.target), consumers, decimal(q.activation+1))
+	}
+	q.profile.Query = fmt.Sprintf("clamp_max(\n  sum(%s),\n  %s\n)", lag, limit)
+	return nil
+}
+
+// kafkaPartitionLag handles the -1 that the exporter reports for a partition without a committed offset. Such a
+// partition may have messages, so by default it keeps a consumer running, as it does under KEDA.
+func (d *draft) kafkaPartitionLag(t *trigger, series string) string {
+	if d.scalesToZero() && !t.takeBool("scaleToZeroOnInvalidOffset", false) {
+		t.take("offsetResetPolicy")
+		d.note(remark, "In trigger %s, a partition without a committed offset counts as a lag of 1, regardless of offsetResetPolicy.", t.id)
+		return fmt.Sprintf("max by (topic, partition) (abs(clamp_min(%s, -1)))", series)
+	}
+	if offsets := t.takePresent("offsetResetPolicy", "scaleToZeroOnInvalidOffset"); len(offsets) > 0 {
+		d.note(remark, "In trigger %s, a partition without a committed offset counts as having no lag, regardless of %s.", t.id, strings.Join(offsets, " and "))
+	}
+	return fmt.Sprintf("max by (topic, partition) (clamp_min(%s, 0))", series)
 }
 
 // takePartitions expands a list such as "1,2,10-20".
@@ -211,16 +244,15 @@ func splitList(text string) []string {
 	return strings.FieldsFunc(text, func(r rune) bool { return r == ',' || r == ' ' })
 }
 
-// redisListLength has to tell an empty list, which Redis deletes, from one that is not exported. It returns 0
-// only if an exporter that has reported the list is still connected.
-func (d *draft) redisListLength(t *trigger) (query string, target float64, err error) {
+// redisListLength relies on --check-single-keys, with which the exporter reports 0 for a list that does not exist.
+// A missing series therefore means that the length is unknown, and must not count as 0.
+func (d *draft) redisListLength(t *trigger, q *triggerQuery) error {
 	series := selector("redis_key_size", equals("db", "db"+cmp.Or(t.take("databaseIndex"), "0")), equals("key", t.takeRequired("listName")))
-	d.note(remark, "redis_exporter does not report an empty list. Trigger %s counts it as 0 for a day after it was last seen. After that the metric has no data, and the count holds.", t.id)
-	query = fmt.Sprintf("max(\n  %[1]s\n  or 0 * last_over_time(%[1]s[1d]) and on (job) redis_up == 1\n)", series)
-	return query, t.takeTarget("listLength", "5"), nil
+	q.profile.Query, q.target = "max("+series+")", t.takeTarget("listLength", "5")
+	return nil
 }
 
-func (d *draft) sqsQueueLength(t *trigger) (query string, target float64, err error) {
+func (d *draft) sqsQueueLength(t *trigger, q *triggerQuery) error {
 	matchers := []string{equals("dimension_QueueName", path.Base(d.takeRequiredName(t, "queueURL")))}
 	if region := t.take("awsRegion"); region != "" {
 		matchers = append(matchers, equals("region", region))
@@ -237,5 +269,9 @@ func (d *draft) sqsQueueLength(t *trigger) (query string, target float64, err er
 		terms[i] = "max(" + selector("aws_sqs_approximate_number_of_messages_"+state+"_average", matchers...) + ")"
 	}
 	d.note(needsReview, "KEDA asks SQS directly for trigger %s, while the exporter reads CloudWatch, which can be minutes behind. Expect later scale-ups.", t.id)
-	return strings.Join(terms, "\n+ "), t.takeTarget("queueLength", "5"), nil
+	if d.scalesToZero() {
+		d.note(prerequisite, "SQS stops reporting a queue that has been inactive for six hours. Set nilToZero: true in YACE for trigger %s, or the missing data wakes the workload.", t.id)
+	}
+	q.profile.Query, q.target = strings.Join(terms, "\n+ "), t.takeTarget("queueLength", "5")
+	return nil
 }

@@ -52,6 +52,9 @@ func (s *setting) UnmarshalJSON(data []byte) error {
 	return nil
 }
 
+// isResource reports whether the trigger measures the workload's own pods.
+func (t *trigger) isResource() bool { return t.Type == "cpu" || t.Type == "memory" }
+
 func (t *trigger) take(key string) string {
 	value := t.Metadata[key]
 	delete(t.Metadata, key)
@@ -134,6 +137,10 @@ type triggerQuery struct {
 	trigger *trigger
 	profile v1alpha1.MetricProfileSpec
 	target  float64
+	// activation is the threshold above which the query wakes an idle workload.
+	activation float64
+	// alsoWakesOn is the query of a backlog that wakes the workload at the same threshold, but does not size it.
+	alsoWakesOn string
 }
 
 func (d *draft) addTriggers(triggers []*trigger, modifiers scalingModifiers) error {
@@ -157,20 +164,41 @@ func (d *draft) addTriggers(triggers []*trigger, modifiers scalingModifiers) err
 		}
 		d.noteRemainingSettings(t)
 	}
-	for _, q := range d.applyModifiers(modifiers, triggers, queries) {
-		q.profile.Semantics = v1alpha1.SemanticsTotal
-		if q.trigger.MetricType == autoscalingv2.ValueMetricType {
-			q.profile.Semantics = v1alpha1.SemanticsPerReplicaAverage
-		}
-		if err := d.addProfile(q.trigger.id, q.profile, q.target); err != nil {
+	queries = d.applyModifiers(modifiers, triggers, queries)
+	if d.scalesToZero() && len(d.untranslated) > 0 {
+		return cannotWakeError("it would miss the work that its untranslated triggers or scalingModifiers report")
+	}
+	for _, q := range queries {
+		if err := d.addTriggerQuery(q); err != nil {
 			return fmt.Errorf("trigger %s: %w", q.trigger.id, err)
 		}
-		d.recordOrigin(q.trigger, q.trigger.targetKey)
 	}
 	if s := &d.autoScaler.Spec; len(s.Metrics)+len(s.Schedules) == 0 {
 		return errors.New(strings.Join(d.untranslated, "; "))
 	}
 	return nil
+}
+
+// unreachableTarget is so high that a metric never asks for more than one replica.
+const unreachableTarget = 1e12
+
+func (d *draft) addTriggerQuery(q triggerQuery) error {
+	add := func(name, targetKey string, profile v1alpha1.MetricProfileSpec, target float64) error {
+		if err := d.addProfile(name, profile, target); err != nil {
+			return err
+		}
+		d.recordOrigin(q.trigger, targetKey)
+		return d.setActivation(q.activation)
+	}
+	q.profile.Semantics = v1alpha1.SemanticsTotal
+	if q.trigger.MetricType == autoscalingv2.ValueMetricType {
+		q.profile.Semantics = v1alpha1.SemanticsPerReplicaAverage
+	}
+	if err := add(q.trigger.id, q.trigger.targetKey, q.profile, q.target); err != nil || q.alsoWakesOn == "" {
+		return err
+	}
+	d.note(remark, "Like KEDA, the draft also wakes the workload while messages are waiting for trigger %s. It has a second metric for that, whose target is too high to add replicas.", q.trigger.id)
+	return add(q.trigger.id+"-backlog", "", v1alpha1.MetricProfileSpec{Query: q.alsoWakesOn, Semantics: v1alpha1.SemanticsTotal}, unreachableTarget)
 }
 
 // recordOrigin must be called once for each metric, in their order.

@@ -43,7 +43,7 @@ func Get(ctx context.Context, reader client.Reader, key client.ObjectKey) (*v1al
 	case err != nil:
 		return nil, fmt.Errorf("read AutoScaler %s: %w", key, err)
 	case a.DecodeError != "":
-		return nil, fmt.Errorf("AutoScaler %s does not fit its type: %s", key, cli.Escape(a.DecodeError))
+		return nil, fmt.Errorf("AutoScaler %s cannot be decoded: %s", key, cli.Escape(a.DecodeError))
 	}
 	return a, nil
 }
@@ -70,9 +70,9 @@ func missing(ctx context.Context, flags *kube.Flags, command string) error {
 	case err != nil:
 		return errors.New(message) // the list is only a hint
 	case len(names) == 0:
-		return fmt.Errorf("%s; there is none in namespace %s (kubectl get autoscalers -A lists all)", message, namespace)
+		return fmt.Errorf("%s; namespace %s has none (kubectl get autoscalers -A lists those of all namespaces)", message, namespace)
 	}
-	return fmt.Errorf("%s; in namespace %s there is %s", message, namespace, strings.Join(names, ", "))
+	return fmt.Errorf("%s; namespace %s has %s", message, namespace, strings.Join(names, ", "))
 }
 
 func list(ctx context.Context, flags *kube.Flags) (namespace string, names []string, err error) {

@@ -8,21 +8,23 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	appsv1 "k8s.io/api/apps/v1"
-	autoscalingv1 "k8s.io/api/autoscaling/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/targets"
 )
 
 const pauseLong = `Stop an AutoScaler from changing the replica count, and let others change it.
 
-The AutoScaler keeps its claim and goes on computing recommendations. The pause lasts until
-you resume it, or for the time given with --for. Pausing again replaces the end and the reason.`
+The AutoScaler keeps its claim and continues to compute recommendations. An idle workload
+does not wake during a pause. The pause lasts until you resume, or for the time given with
+--for. Pausing again replaces both the end time and the reason.`
 
 const pauseExample = `  # Run 12 replicas for the next two hours
   kubectl autoscaler pause web --for 2h --replicas 12 --reason "INC-4711"
@@ -48,9 +50,9 @@ func Command(streams cli.Streams) *cobra.Command {
 		RunE:    func(c *cobra.Command, args []string) error { return o.run(c, args, streams) },
 	}
 	o.addTo(c)
-	c.Flags().DurationVar(&o.length, "for", 0, "End the pause after this time, for example 90m or 48h. By default it has no end.")
-	c.Flags().StringVar(&o.reason, "reason", "", "Why it is paused. This is shown in the AutoScaler's conditions.")
-	c.Flags().Int32Var(&o.replicas, "replicas", 0, "Scale the Deployment to this count once it is paused.")
+	c.Flags().Var((*longDuration)(&o.length), "for", "End the pause after this time, for example 90m, 2h or 1d. By default, it lasts until you resume.")
+	c.Flags().StringVar(&o.reason, "reason", "", "Reason for the pause. It is shown in the AutoScaler's conditions.")
+	c.Flags().Int32Var(&o.replicas, "replicas", 0, "Scale the workload to this count once the AutoScaler is paused.")
 	return c
 }
 
@@ -65,7 +67,7 @@ func (o *pauseOptions) run(c *cobra.Command, args []string, streams cli.Streams)
 	}
 	a, scales := s.autoScaler, c.Flags().Changed("replicas")
 	if bound := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionBound); scales && bound != nil && bound.Status == metav1.ConditionFalse {
-		return fmt.Errorf("--replicas: AutoScaler %s does not own the replica count, so pausing it would not keep yours (%s)", a.Name, bound.Message)
+		return fmt.Errorf("--replicas: AutoScaler %s does not own the replica count, so its owner would overwrite your count (%s)", a.Name, bound.Message)
 	}
 	if err := s.apply(c.Context(), fields); err != nil {
 		return err
@@ -75,13 +77,17 @@ func (o *pauseOptions) run(c *cobra.Command, args []string, streams cli.Streams)
 		end = "until " + fields.PausedUntil.UTC().Format(time.RFC3339)
 	}
 	fmt.Fprintf(streams.Out, "AutoScaler %s/%s is paused %s\n", a.Namespace, a.Name, end)
+	target := workload.KeyOf(a.Spec.TargetRef)
 	if !scales {
+		if a.Status.Idle {
+			fmt.Fprintf(streams.Err, "warning: %s is idle and does not wake during the pause; to run it, pause again with --replicas\n", target.Describe())
+		}
 		return nil
 	}
 	if err := s.scale(c.Context(), o.replicas); err != nil {
-		return err
+		return fmt.Errorf("the AutoScaler is paused, but %s was not scaled: %w", target.Describe(), err)
 	}
-	fmt.Fprintf(streams.Out, "Deployment %s/%s is scaled to %d\n", a.Namespace, a.Spec.TargetRef.Name, o.replicas)
+	fmt.Fprintf(streams.Out, "%s %s/%s is scaled to %d\n", target.Kind(), a.Namespace, target.Name(), o.replicas)
 	return nil
 }
 
@@ -104,11 +110,19 @@ func (o *pauseOptions) fields(hasEnd bool, now time.Time) (pauseFields, error) {
 // scale sets the count. It repeats a write that an admission policy denies, because the API server
 // learns a second or two late that the guard is open.
 func (s *session) scale(ctx context.Context, replicas int32) error {
-	d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: s.autoScaler.Namespace, Name: s.autoScaler.Spec.TargetRef.Name}}
+	key := workload.KeyOf(s.autoScaler.Spec.TargetRef)
+	kind, err := targets.Discover(ctx, s.client, key.GroupKind())
+	if err != nil {
+		return err
+	}
+	target := &unstructured.Unstructured{}
+	target.SetGroupVersionKind(kind.GroupVersionKind())
+	target.SetNamespace(s.autoScaler.Namespace)
+	target.SetName(key.Name())
 	patch := client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"spec":{"replicas":%d}}`, replicas))
 	var denied error
-	err := s.poll(ctx, func(ctx context.Context) (bool, error) {
-		err := s.client.SubResource("scale").Patch(ctx, d, patch, client.WithSubResourceBody(&autoscalingv1.Scale{}))
+	err = s.poll(ctx, func(ctx context.Context) (bool, error) {
+		err := s.client.SubResource("scale").Patch(ctx, target, patch, client.WithSubResourceBody(&unstructured.Unstructured{}))
 		if err != nil && strings.Contains(err.Error(), "ValidatingAdmissionPolicy") {
 			denied = err
 			return false, nil
@@ -116,10 +130,7 @@ func (s *session) scale(ctx context.Context, replicas int32) error {
 		return true, err
 	})
 	if errors.Is(err, context.DeadlineExceeded) && denied != nil {
-		err = denied
+		return denied
 	}
-	if err != nil {
-		return fmt.Errorf("the AutoScaler is paused, but Deployment %s was not scaled: %w", d.Name, err)
-	}
-	return nil
+	return err
 }

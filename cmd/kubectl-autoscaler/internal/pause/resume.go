@@ -13,8 +13,11 @@ import (
 
 const resumeLong = `End an AutoScaler's pause.
 
-It continues from the current count: up at once, and down when the demand has been lower for a
-whole window. The window also ran during the pause, so a scale-down may follow at once.`
+The AutoScaler continues from the current count. It scales up immediately if it needs to, and
+scales down once the demand has been lower for a full window. The window keeps running during
+a pause, so the first scale-down can happen right away.
+
+An idle workload can wake again. One that you scaled to 0 stays stopped until you scale it up.`
 
 // ResumeCommand returns the resume command.
 func ResumeCommand(streams cli.Streams) *cobra.Command {
@@ -24,22 +27,28 @@ func ResumeCommand(streams cli.Streams) *cobra.Command {
 		Short:   "Let a paused AutoScaler scale again",
 		Long:    resumeLong,
 		Example: "  kubectl autoscaler resume web",
-		RunE: func(c *cobra.Command, args []string) error {
-			s, err := o.open(c, args)
-			if err != nil {
-				return err
-			}
-			if err := s.apply(c.Context(), pauseFields{}); err != nil {
-				return err
-			}
-			a := s.autoScaler
-			fmt.Fprintf(streams.Out, "AutoScaler %s/%s is resumed\n", a.Namespace, a.Name)
-			if able := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionAbleToScale); able != nil && able.Status == metav1.ConditionFalse {
-				fmt.Fprintf(streams.Err, "warning: %s: %s\n", cli.Escape(able.Reason), cli.Escape(able.Message))
-			}
-			return nil
-		},
+		RunE:    func(c *cobra.Command, args []string) error { return o.resume(c, args, streams) },
 	}
 	o.addTo(c)
 	return c
+}
+
+// resume succeeds if the AutoScaler is not paused, so that a script can repeat it.
+func (o *common) resume(c *cobra.Command, args []string, streams cli.Streams) error {
+	s, err := o.open(c, args)
+	if err != nil {
+		return err
+	}
+	a, outcome := s.autoScaler, "is not paused"
+	if a.Spec.Paused {
+		if err := s.apply(c.Context(), pauseFields{}); err != nil {
+			return err
+		}
+		outcome = "is resumed"
+	}
+	fmt.Fprintf(streams.Out, "AutoScaler %s/%s %s\n", a.Namespace, a.Name, outcome)
+	if able := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionAbleToScale); able != nil && able.Status == metav1.ConditionFalse {
+		fmt.Fprintf(streams.Err, "warning: %s: %s\n", cli.Escape(able.Reason), cli.Escape(able.Message))
+	}
+	return nil
 }

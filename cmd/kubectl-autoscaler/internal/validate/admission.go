@@ -96,8 +96,9 @@ func (c *checker) admitAutoScaler(ctx context.Context, i *item) {
 	c.replace(i)
 	c.store.assignUID(&a)
 	defer c.lendProfiles(i, &a)()
-	defer c.lendDeployment(i, &a)()
 	v := c.autoscalers
+	v.Kinds = c.kindsFor(i, &a)
+	defer c.lendWorkload(i, &a, v.Kinds)()
 	if !c.isConfigured() {
 		v.MetricsAPIs = v1alpha1.MetricsAPIs{Custom: true, External: true}
 		noteMetricsAPIs(i, &a)
@@ -114,7 +115,7 @@ func (c *checker) admitAutoScaler(ctx context.Context, i *item) {
 	}
 	c.store.add(&a, i.refused, c.startTime)
 	c.positions[i.key()] = i.Position
-	free := c.managers.Find(ctx, a.Namespace, a.Spec.TargetRef.Name) == nil && c.store.bindings[targetOf(&a)] == nil
+	free := c.managers.Find(ctx, a.Namespace, string(targetOf(&a).key)) == nil && c.store.bindings[bindingOf(&a)] == nil
 	if free && !a.Spec.DryRun {
 		c.store.bind(&a)
 	}
@@ -134,7 +135,7 @@ func noteMetricsAPIs(i *item, a *v1alpha1.AutoScaler) {
 // replace removes an earlier object of the same name, as kubectl apply would overwrite it.
 func (c *checker) replace(i *item) {
 	if before, found := c.positions[i.key()]; found {
-		i.addFinding(LevelWarning, RuleSet, "metadata.name", "an object of this name is among the given files already; whichever is applied last counts")
+		i.addFinding(LevelWarning, RuleSet, "metadata.name", "another object in the given files has the same name; the one that is applied last wins")
 		i.findings[len(i.findings)-1].See = &before
 		c.store.remove(i.key())
 	}
@@ -151,13 +152,13 @@ func (i *item) addWarnings(rule Rule, warnings []string) {
 	}
 }
 
-// linkHolder links conflict findings to the position of the Deployment's owner.
+// linkHolder links conflict findings to the position of the workload's owner.
 func (c *checker) linkHolder(ctx context.Context, i *item, a *v1alpha1.AutoScaler) {
 	see, found := manifest.Position{}, false
 	var manager *binding.ManagerError
-	if errors.As(c.managers.Find(ctx, a.Namespace, a.Spec.TargetRef.Name), &manager) {
+	if errors.As(c.managers.Find(ctx, a.Namespace, string(targetOf(a).key)), &manager) {
 		see, found = c.managerPositions[managerKey(manager.Kind, manager.Namespace, manager.Name)]
-	} else if b := c.store.bindings[targetOf(a)]; b != nil {
+	} else if b := c.store.bindings[bindingOf(a)]; b != nil {
 		see, found = c.positions[types.NamespacedName{Namespace: b.Namespace, Name: b.Spec.OwnerRef.Name}]
 	}
 	if !found {

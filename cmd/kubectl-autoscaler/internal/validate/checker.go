@@ -7,10 +7,8 @@ import (
 	"strings"
 	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
@@ -25,7 +23,6 @@ import (
 const (
 	autoScalerKind    = "AutoScaler"
 	metricProfileKind = "MetricProfile"
-	deploymentKind    = "Deployment"
 	namespaceKind     = "Namespace"
 )
 
@@ -51,7 +48,7 @@ type checker struct {
 	// Positions of objects, for cross-references in findings.
 	positions        map[types.NamespacedName]manifest.Position
 	managerPositions map[string]manifest.Position
-	deployments      []*manifest.Document
+	workloads        []workloadDocument
 }
 
 func (r *repository) newChecker(g *group) *checker {
@@ -87,7 +84,8 @@ func cachedIsValid(limits v1alpha1.Limits) func(*v1alpha1.AutoScaler) bool {
 // keep reports whether a kind is relevant to validation.
 func (r *repository) keep(apiVersion, kind string) bool {
 	gk := schema.FromAPIVersionAndKind(apiVersion, kind).GroupKind()
-	return gk.Group == v1alpha1.GroupVersion.Group || isDeployment(gk) || gk == schema.GroupKind{Kind: namespaceKind} || r.registered.Order(gk) >= 0
+	_, isWorkload := r.targetKinds.Find(gk)
+	return gk.Group == v1alpha1.GroupVersion.Group || isWorkload || gk == schema.GroupKind{Kind: namespaceKind} || r.registered.Order(gk) >= 0
 }
 
 // isOurs goes by the kind alone only if a broken document has no apiVersion.
@@ -97,10 +95,6 @@ func isOurs(apiVersion, kind string) bool {
 	}
 	group, _, _ := strings.Cut(apiVersion, "/")
 	return group == v1alpha1.GroupVersion.Group
-}
-
-func isDeployment(gk schema.GroupKind) bool {
-	return gk == schema.GroupKind{Group: appsv1.GroupName, Kind: deploymentKind}
 }
 
 // checkDependencies stores what AutoScalers refer to. It validates the profiles, which are applied before them.
@@ -128,7 +122,7 @@ func (c *checker) checkAutoScalers(ctx context.Context) error {
 	for _, i := range c.items {
 		c.checkNamespace(i)
 	}
-	for _, d := range c.deployments {
+	for _, d := range c.workloads {
 		c.items = append(c.items, c.checkReplicas(d))
 	}
 	return nil
@@ -191,7 +185,7 @@ func (c *checker) checkOwn(ctx context.Context, d *manifest.Document) *item {
 	case i.Kind == autoScalerKind:
 		c.admitAutoScaler(ctx, i)
 	case !isInvalid:
-		i.addFinding(LevelWarning, RuleSet, "kind", fmt.Sprintf("a %s is managed by the operator; the guard refuses other writers", i.Kind))
+		i.addFinding(LevelWarning, RuleSet, "kind", fmt.Sprintf("a %s is managed by the operator; the guard rejects other writers", i.Kind))
 	}
 	if isInvalid && len(i.findings) > before {
 		// Advice on an invalid object would distract from its errors.
@@ -205,21 +199,24 @@ func (c *checker) checkOwn(ctx context.Context, d *manifest.Document) *item {
 	return i
 }
 
-// addRelated stores a Deployment, replica manager or Namespace, and warns if it cannot be decoded.
+// addRelated stores a workload, replica manager or Namespace, and warns if it cannot be decoded. A Rollout can be both
+// a workload and a replica manager.
 func (c *checker) addRelated(ctx context.Context, d *manifest.Document, gk schema.GroupKind) *item {
 	i := &item{Document: d, object: d.Object, name: title(d.Object)}
 	unreadable := func(err error) {
 		i.addFinding(LevelWarning, RuleSet, "", "the object cannot be decoded and was ignored: "+err.Error())
 	}
-	switch {
-	case isDeployment(gk):
-		deployment, err := deploymentOf(d.Object)
+	if kind, isWorkload := c.targetKinds.Find(gk); isWorkload {
+		document := workloadDocument{d, kind}
+		obj, err := workloadOf(document)
 		if err != nil {
 			unreadable(err)
-			break
+			return i
 		}
-		c.store.deployments[i.key()] = deployment
-		c.deployments = append(c.deployments, d)
+		c.store.workloads[document.id()] = obj
+		c.workloads = append(c.workloads, document)
+	}
+	switch {
 	case c.managers.Order(gk) >= 0:
 		if path := manifest.ExtremeQuantity(d.Object.Object); path != "" {
 			message := "the number is too large to parse as a quantity"
@@ -233,7 +230,7 @@ func (c *checker) addRelated(ctx context.Context, d *manifest.Document, gk schem
 			unreadable(err)
 		}
 		c.managerPositions[managerKey(gk.Kind, d.Object.GetNamespace(), d.Object.GetName())] = d.Position
-	default:
+	case gk == schema.GroupKind{Kind: namespaceKind}:
 		var namespace corev1.Namespace
 		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(d.Object.Object, &namespace); err != nil {
 			unreadable(err)
@@ -245,21 +242,3 @@ func (c *checker) addRelated(ctx context.Context, d *manifest.Document, gk schem
 }
 
 func managerKey(kind, namespace, name string) string { return kind + "/" + namespace + "/" + name }
-
-// checkReplicas warns if an autoscaled Deployment's manifest sets spec.replicas.
-func (c *checker) checkReplicas(d *manifest.Document) *item {
-	i := &item{Document: d, object: d.Object, name: title(d.Object)}
-	replicas, found, _ := unstructured.NestedFieldNoCopy(d.Object.Object, "spec", "replicas") // it was decoded before
-	if !found || replicas == nil {
-		return i
-	}
-	for _, a := range c.store.byTarget[i.key()] {
-		if !a.Spec.DryRun {
-			pos := c.positions[types.NamespacedName{Namespace: a.Namespace, Name: a.Name}]
-			i.addFinding(LevelWarning, RuleSet, "spec.replicas", fmt.Sprintf("AutoScaler %q will own this count; remove it from the manifest, or every apply requests %v again", a.Name, replicas))
-			i.findings[0].See = &pos
-			break
-		}
-	}
-	return i
-}

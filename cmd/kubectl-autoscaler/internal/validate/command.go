@@ -26,16 +26,17 @@ const long = `Run the admission checks on manifests, without a cluster.
 
 The input is YAML or JSON from files, folders or standard input ("-"). AutoScalers and
 MetricProfiles are checked against the CRDs and the operator's webhooks, as if they were
-created in order. Deployments, HorizontalPodAutoscalers, ScaledObjects, Namespaces and the
-replica managers of --config serve as context. Other kinds are only counted.
+created in order. Deployments, the other kinds of workloads that --config enables, Namespaces,
+and replica managers such as HPAs and ScaledObjects serve as context. Other kinds are only
+counted.
 
 In a folder, files that are not manifests, such as Helm templates and values, are skipped.
 Local kustomizations are rendered, and each is checked on its own.
 
-A MetricProfile or Deployment that is missing from the files causes a note, not a failure.
+A MetricProfile or workload that is missing from the files causes a note, not a failure.
 --complete treats it as nonexistent, and --server adds a server-side dry run.
 
-Exit status: 0 if nothing would be refused, 1 if something would, 2 if a file cannot be read
+Exit status: 0 if nothing would be rejected, 1 if something would, 2 if a file cannot be read
 or the command failed.`
 
 const examples = `  # A whole repository, with the values that the operator's chart is installed with
@@ -94,11 +95,11 @@ func (o *options) flags(c *cobra.Command) {
 	f.StringSliceVarP(&o.files, "filename", "f", nil, `File or folder to read, or "-". Can be repeated or comma-separated.`)
 	f.BoolVarP(&o.recursive, "recursive", "R", false, "Read folders recursively.")
 	f.StringArrayVar(&o.exclude, "exclude", nil, "Files or folders to leave out of a folder, as a pattern like those of .gitignore. Can be repeated.")
-	f.StringVar(&o.config, "config", "", "Helm values of the operator's chart, or its configuration file: the limits, defaults, rules, endpoints and replica managers. Without it: the built-in limits and replica managers, any endpoint, no rules.")
-	f.BoolVar(&o.complete, "complete", false, "Assume that only the given objects exist: a missing MetricProfile is a warning, as at admission.")
+	f.StringVar(&o.config, "config", "", "Helm values of the operator's chart, or its configuration file, for the platform's limits, defaults, rules, endpoints, kinds and replica managers. Without it, the built-in limits and managers apply, and any endpoint or kind is accepted.")
+	f.BoolVar(&o.complete, "complete", false, "Assume that only the given objects exist, so that a missing MetricProfile or workload is a warning.")
 	f.BoolVar(&o.server, "server", false, "Also run a server-side dry run. Nothing is stored.")
-	f.BoolVar(&o.strict, "warnings-as-errors", false, "Exit with 1 for a warning, too.")
-	f.StringVarP(&o.output, "output", "o", "text", "text, json, github (annotations of GitHub Actions) or sarif (2.1.0).")
+	f.BoolVar(&o.strict, "warnings-as-errors", false, "Exit with status 1 if there are warnings.")
+	f.StringVarP(&o.output, "output", "o", "text", "Output format: text, json, github (GitHub Actions annotations) or sarif (2.1.0).")
 	_ = c.MarkFlagFilename("filename", "yaml", "yml", "json")                                                         // the flag is there
 	_ = c.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(formats(), cobra.ShellCompDirectiveNoFileComp)) // likewise
 	var cluster pflag.FlagSet
@@ -120,7 +121,7 @@ func (o *options) run(ctx context.Context, streams cli.Streams) error {
 	case len(o.files) == 0:
 		return errors.New("nothing to validate; name a file or a folder with -f, or the standard input with -f -")
 	case !known:
-		return fmt.Errorf("--output %q is not known; it is one of %s", o.output, strings.Join(formats(), ", "))
+		return fmt.Errorf("--output %q is not supported; use one of %s", o.output, strings.Join(formats(), ", "))
 	}
 	// Discard the webhooks' logs, which repeat their responses.
 	report, failed := o.validate(log.IntoContext(ctx, logr.Discard()), streams)

@@ -11,8 +11,8 @@ import (
 
 var lineNumberPattern = regexp.MustCompile(`line \d+: `)
 
-// parseConfig returns the built-in configuration for an unknown installation.
-func parseConfig(in *installation.Installation) (*config.Config, error) {
+// Config returns the operator's configuration, or the built-in one for an unknown installation.
+func Config(in *installation.Installation) (*config.Config, error) {
 	switch {
 	case in.Path == "":
 		return config.Default(), nil
@@ -29,7 +29,7 @@ func parseConfig(in *installation.Installation) (*config.Config, error) {
 
 // Defaults returns the part of the operator's configuration that an AutoScaler is evaluated with.
 func Defaults(in *installation.Installation) (v1alpha1.Defaults, v1alpha1.Limits, error) {
-	c, err := parseConfig(in)
+	c, err := Config(in)
 	if err != nil {
 		return v1alpha1.Defaults{}, v1alpha1.Limits{}, err
 	}

@@ -16,7 +16,7 @@ import (
 // managers finds other replica managers in the files instead of a cluster.
 type managers struct {
 	*binding.Managers
-	// byTarget has the first one of each Deployment.
+	// byTarget has the first one of each workload, by namespace and workload.Key.
 	byTarget map[types.NamespacedName]manager
 }
 

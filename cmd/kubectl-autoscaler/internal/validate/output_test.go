@@ -109,7 +109,7 @@ func TestExitCodes(t *testing.T) {
 		"a list of nothing":                 {[]string{"-f", "list.txt"}, cli.ExitOK, ""},
 		"no file":                           {nil, cli.ExitError, "nothing to validate"},
 		"a file without its flag":           {[]string{"web.yaml"}, cli.ExitError, "error: \"web.yaml\": name files and folders with -f\n"},
-		"a format that does not exist":      {[]string{"-f", ".", "-o", "xml"}, cli.ExitError, `--output "xml" is not known; it is one of github, json, sarif, text`},
+		"a format that does not exist":      {[]string{"-f", ".", "-o", "xml"}, cli.ExitError, `--output "xml" is not supported; use one of github, json, sarif, text`},
 		"a flag that does not exist":        {[]string{"--fast"}, cli.ExitError, "--fast"},
 		"a configuration with a mistake":    {[]string{"-f", ".", "--config", "operator.txt"}, cli.ExitError, "operator.txt: line 1: field limit not found"},
 		"a configuration that is not there": {[]string{"-f", ".", "--config", "none"}, cli.ExitError, "no such file"},

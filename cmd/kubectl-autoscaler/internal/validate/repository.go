@@ -6,11 +6,11 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/clock"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/cmd/internal/config"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/installation"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/manifest"
@@ -22,6 +22,7 @@ type repository struct {
 	kinds        kinds
 	installation *installation.Installation
 	config       *config.Config
+	targetKinds  workload.Kinds
 	rules        *rules.Set
 	registered   *binding.Managers
 	clock        clock.PassiveClock
@@ -35,22 +36,23 @@ type repository struct {
 	chartProfiles map[string]*v1alpha1.MetricProfile
 	// A group may refer to these objects of other groups. A profile or Namespace is nil if groups define it
 	// differently.
-	allProfiles    map[string]*v1alpha1.MetricProfile
-	allNamespaces  map[string]*corev1.Namespace
-	allDeployments map[types.NamespacedName]bool
-	badProfiles    map[string]manifest.Position
+	allProfiles   map[string]*v1alpha1.MetricProfile
+	allNamespaces map[string]*corev1.Namespace
+	allWorkloads  map[targetID]bool
+	badProfiles   map[string]manifest.Position
 }
 
 func newRepository(in *installation.Installation, now clock.PassiveClock) (*repository, error) {
 	r := &repository{
 		installation: in, clock: now,
 		allProfiles: map[string]*v1alpha1.MetricProfile{}, allNamespaces: map[string]*corev1.Namespace{},
-		allDeployments: map[types.NamespacedName]bool{}, badProfiles: map[string]manifest.Position{},
+		allWorkloads: map[targetID]bool{}, badProfiles: map[string]manifest.Position{},
 	}
 	var err error
-	if r.config, err = parseConfig(in); err != nil {
+	if r.config, err = Config(in); err != nil {
 		return nil, err
 	}
+	r.targetKinds = r.config.Kinds()
 	if r.kinds, err = loadKinds(); err != nil {
 		return nil, err
 	}
@@ -91,8 +93,8 @@ func (r *repository) check(ctx context.Context, groups []*group) ([]*item, error
 func (r *repository) share(s *store) {
 	addShared(r.allProfiles, s.profiles, func(a, b *v1alpha1.MetricProfile) bool { return equality.Semantic.DeepEqual(a.Spec, b.Spec) })
 	addShared(r.allNamespaces, s.namespaces, func(a, b *corev1.Namespace) bool { return equality.Semantic.DeepEqual(a.ObjectMeta, b.ObjectMeta) })
-	for key := range s.deployments {
-		r.allDeployments[key] = true
+	for key := range s.workloads {
+		r.allWorkloads[key] = true
 	}
 }
 

@@ -101,7 +101,7 @@ func TestTheGivenObjectsAreHeldAgainstEachOther(t *testing.T) {
 		"the first one is refused for something else": {none, []string{profile, deployment("web"), autoscaler("web", "web", "schedules: [{name: a, start: x, durationSeconds: 60, minReplicas: 3}]"), autoscaler("two", "web")}, cli.ExitFound,
 			[]string{"spec.schedules[0].start", `AutoScaler production/two: spec.targetRef.name: Forbidden`}},
 		"the same one twice": {none, []string{profile, deployment("web"), autoscaler("web", "web"), autoscaler("web", "web")}, cli.ExitOK,
-			[]string{"warning AutoScaler production/web: metadata.name: an object of this name is among the given files already; whichever is applied last counts [16]"}},
+			[]string{"warning AutoScaler production/web: metadata.name: another object in the given files has the same name; the one that is applied last wins [16]"}},
 		"beside an HPA of an older version": {none, []string{profile, hpa, deployment("web"), autoscaler("web", "web")}, cli.ExitFound,
 			[]string{`spec.targetRef.name: Forbidden: HorizontalPodAutoscaler "web" already scales Deployment "web"`}},
 		"beside an HPA that comes later": {none, []string{profile, deployment("web"), autoscaler("web", "web"), hpa}, cli.ExitFound,

@@ -3,32 +3,34 @@ package validate
 import (
 	"context"
 	"fmt"
+	"reflect"
 	"slices"
 	"strconv"
 	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
 )
 
 // store is an in-memory client.Reader for the webhooks. It has the objects checked so far and their
 // ScaleBindings.
 type store struct {
-	profiles    map[string]*v1alpha1.MetricProfile
-	deployments map[types.NamespacedName]*appsv1.Deployment
-	namespaces  map[string]*corev1.Namespace
-	// autoscalers includes refused ones, which will claim their Deployment once fixed. byTarget and byNamespace are
+	profiles   map[string]*v1alpha1.MetricProfile
+	workloads  map[targetID]client.Object
+	namespaces map[string]*corev1.Namespace
+	// autoscalers includes refused ones, which will claim their workload once fixed. byTarget and byNamespace are
 	// in input order.
 	autoscalers map[types.NamespacedName]*v1alpha1.AutoScaler
-	byTarget    map[types.NamespacedName][]*v1alpha1.AutoScaler
+	byTarget    map[targetID][]*v1alpha1.AutoScaler
 	byNamespace map[string][]*v1alpha1.AutoScaler
 	refused     map[types.UID]bool
 	isCandidate func(*v1alpha1.AutoScaler) bool
@@ -38,9 +40,9 @@ type store struct {
 
 func newStore() *store {
 	return &store{
-		profiles: map[string]*v1alpha1.MetricProfile{}, deployments: map[types.NamespacedName]*appsv1.Deployment{},
+		profiles: map[string]*v1alpha1.MetricProfile{}, workloads: map[targetID]client.Object{},
 		namespaces: map[string]*corev1.Namespace{}, bindings: map[types.NamespacedName]*v1alpha1.ScaleBinding{},
-		autoscalers: map[types.NamespacedName]*v1alpha1.AutoScaler{}, byTarget: map[types.NamespacedName][]*v1alpha1.AutoScaler{},
+		autoscalers: map[types.NamespacedName]*v1alpha1.AutoScaler{}, byTarget: map[targetID][]*v1alpha1.AutoScaler{},
 		byNamespace: map[string][]*v1alpha1.AutoScaler{}, refused: map[types.UID]bool{},
 	}
 }
@@ -55,17 +57,29 @@ func (w *store) Get(_ context.Context, key client.ObjectKey, obj client.Object, 
 		found = copyInto(w.profiles, key.Name, obj)
 	case *v1alpha1.ScaleBinding:
 		found = copyInto(w.bindings, key, obj)
-	case *appsv1.Deployment:
-		found = copyInto(w.deployments, key, obj)
 	case *corev1.Namespace:
 		found = copyInto(w.namespaces, key.Name, obj)
+	case *unstructured.Unstructured:
+		found = w.copyWorkload(targetID{key.Namespace, workload.NewKey(obj.GroupVersionKind().GroupKind(), key.Name)}, obj)
 	default:
-		return fmt.Errorf("a %T is not looked up in files", obj)
+		if reflect.TypeOf(obj) != reflect.TypeOf(workload.Deployment.NewObject()) {
+			return fmt.Errorf("a %T is not looked up in files", obj)
+		}
+		found = w.copyWorkload(targetID{key.Namespace, workload.Deployment.Key(key.Name)}, obj)
 	}
 	if !found {
 		return apierrors.NewNotFound(schema.GroupResource{Resource: fmt.Sprintf("%T", obj)}, key.String())
 	}
 	return nil
+}
+
+// copyWorkload relies on both objects being of the type that their kind's NewObject returns.
+func (w *store) copyWorkload(id targetID, obj client.Object) bool {
+	stored, found := w.workloads[id]
+	if found {
+		reflect.ValueOf(obj).Elem().Set(reflect.ValueOf(stored.DeepCopyObject()).Elem())
+	}
+	return found
 }
 
 func copyInto[K comparable, T interface{ DeepCopyInto(T) }](from map[K]T, key K, obj T) bool {
@@ -90,7 +104,7 @@ func (w *store) List(_ context.Context, list client.ObjectList, opts ...client.L
 		target, byTarget = o.FieldSelector.RequiresExactMatch(binding.AutoScalerTarget)
 	}
 	if byTarget {
-		line := w.byTarget[types.NamespacedName{Namespace: o.Namespace, Name: target}]
+		line := w.byTarget[targetID{o.Namespace, workload.Key(target)}]
 		if first := slices.IndexFunc(line, w.isCandidate); first >= 0 {
 			all.Items = append(all.Items, *line[first].DeepCopy())
 		}
@@ -128,7 +142,7 @@ func (w *store) add(a *v1alpha1.AutoScaler, refused bool, startTime time.Time) {
 
 // bind makes an AutoScaler the holder of its target.
 func (w *store) bind(a *v1alpha1.AutoScaler) {
-	key := targetOf(a)
+	key := bindingOf(a)
 	w.bindings[key] = &v1alpha1.ScaleBinding{
 		ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name},
 		Spec: v1alpha1.ScaleBindingSpec{
@@ -144,15 +158,11 @@ func (w *store) remove(key types.NamespacedName) {
 	if a == nil {
 		return
 	}
-	if b := w.bindings[targetOf(a)]; b != nil && b.Spec.OwnerUID == a.UID {
-		delete(w.bindings, targetOf(a))
+	if b := w.bindings[bindingOf(a)]; b != nil && b.Spec.OwnerUID == a.UID {
+		delete(w.bindings, bindingOf(a))
 	}
 	delete(w.autoscalers, key)
 	is := func(other *v1alpha1.AutoScaler) bool { return other == a }
 	w.byTarget[targetOf(a)] = slices.DeleteFunc(w.byTarget[targetOf(a)], is)
 	w.byNamespace[a.Namespace] = slices.DeleteFunc(w.byNamespace[a.Namespace], is)
-}
-
-func targetOf(a *v1alpha1.AutoScaler) types.NamespacedName {
-	return types.NamespacedName{Namespace: a.Namespace, Name: a.Spec.TargetRef.Name}
 }

@@ -72,21 +72,6 @@ func (c *checker) forOpenNamespace(i *item, a *v1alpha1.AutoScaler, path string,
 	return p
 }
 
-// lendDeployment stores a stub if the group lacks the target and it may exist. The returned function removes it.
-func (c *checker) lendDeployment(i *item, a *v1alpha1.AutoScaler) (restore func()) {
-	target := targetOf(a)
-	switch {
-	case c.store.deployments[target] != nil, c.complete && !c.allDeployments[target]:
-		return func() {}
-	case !c.allDeployments[target]:
-		i.addFinding(LevelNote, RuleSet, "spec.targetRef.name", fmt.Sprintf("Deployment %q is not among the given files", target.Name))
-	}
-	c.store.deployments[target] = stubDeployment(a)
-	return func() {
-		delete(c.store.deployments, target)
-	}
-}
-
 // lacksNamespace reports whether the platform rules need a Namespace that the files lack.
 func (c *checker) lacksNamespace(i *item, a *v1alpha1.AutoScaler) bool {
 	if c.rules.Uses(rules.VariableRequest) {

@@ -1,0 +1,84 @@
+package explain
+
+import (
+	"fmt"
+	"io"
+	"math"
+	"strconv"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
+	"example.com/platform/autoscale-operator/scaling"
+	"example.com/platform/autoscale-operator/scaling/spec"
+)
+
+// addZero tells an idle workload from a stopped one. It trusts the status only while the count is still 0.
+func (v *View) addZero(a *v1alpha1.AutoScaler, profiles []*v1alpha1.MetricProfile, now time.Time) {
+	if v.Workload != nil && v.Workload.Replicas != nil && *v.Workload.Replicas > 0 {
+		return
+	}
+	v.Idle = a.Status.Idle
+	if v.Idle {
+		v.WakesWhen = wakeConditions(a, profiles, now)
+		return
+	}
+	target := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionTargetAvailable)
+	v.Stopped = target != nil && target.Reason == v1alpha1.ReasonTargetAtZero
+}
+
+// wakeConditions completes the sentence "It wakes when ...", once for each cause.
+func wakeConditions(a *v1alpha1.AutoScaler, profiles []*v1alpha1.MetricProfile, now time.Time) []string {
+	policy, _, err := spec.Policy(a, profiles, now)
+	if err != nil {
+		return nil // the conditions report an invalid spec
+	}
+	var all []string
+	for i := range policy.Metrics {
+		if m := &policy.Metrics[i]; m.Activation != nil {
+			threshold := strconv.FormatFloat(m.Activation.Threshold, 'f', -1, 64)
+			all = append(all, fmt.Sprintf("metric %s is above %s, or has no valid sample for %.0f s", m.Name, threshold, m.Activation.MaxAge.Seconds()))
+		}
+	}
+	for _, s := range a.Spec.Schedules {
+		if s.MinReplicas != nil && *s.MinReplicas > 0 {
+			all = append(all, fmt.Sprintf("schedule %s starts (%s)", s.Name, strings.TrimSpace(s.Start+" "+s.TimeZone)))
+		}
+	}
+	return all
+}
+
+func (v *View) printZero(w io.Writer, c cli.Color) {
+	switch {
+	case v.Stopped:
+		fmt.Fprintf(w, "State       %s: someone scaled it to 0, and it stays there until someone scales it up\n", c.Yellow("stopped"))
+	case v.Idle && v.BlockedReason != "":
+		fmt.Fprintf(w, "State       idle, and %s (%s)\n", c.Yellow("cannot be woken now"), cli.Escape(v.BlockedReason))
+	case v.Idle:
+		fmt.Fprintln(w, "State       idle: there is no work, so it has no replicas")
+	}
+	label := "Wakes when"
+	for _, condition := range v.WakesWhen {
+		fmt.Fprintf(w, "%-12s%s\n", label, cli.Escape(condition))
+		label = "  or"
+	}
+}
+
+// useTracedActivity makes each metric stay as active as it was, given that its samples are now replica counts. The
+// status has no total load, so a metric that asks for a replica counts as active unless the rule says otherwise.
+func useTracedActivity(p *scaling.Policy, trace *v1alpha1.DecisionTrace) {
+	allInactive := trace.Rule == scaling.RuleIdle || trace.Rule == scaling.RuleCoolingDown
+	for i := range p.Metrics {
+		m := &p.Metrics[i]
+		if m.Activation == nil {
+			continue
+		}
+		m.Activation = &scaling.Activation{MaxAge: m.Activation.MaxAge}
+		if allInactive || trace.Metrics[i].Raw == 0 {
+			m.Activation.Threshold = math.MaxInt32
+		}
+	}
+}
