@@ -56,10 +56,11 @@ func (f *frame) drawXAxis(ticks []tick) {
 
 // labelXAxis writes the labels below the axis, without letting the last one run off the chart.
 func (f *frame) labelXAxis(ticks []tick) {
+	const widerFont = 1.4 // a viewer may substitute another font
 	style := textStyle(8.5, Ink)
 	style.XAlign, style.YAlign = text.XCenter, text.YTop
 	for _, t := range ticks {
-		x := min(f.x(t.value), f.Max.X+margin-style.Width(t.label)/2)
+		x := min(f.x(t.value), f.Max.X+margin-widerFont*style.Width(t.label)/2)
 		f.FillText(style, vg.Point{X: x, Y: f.Min.Y - 4}, t.label)
 	}
 }

@@ -81,9 +81,13 @@ func (o *options) readPlatform(ctx context.Context) (loader.Platform, error) {
 // subject describes the AutoScaler for reading its load.
 func (s *input) subject() *history.Subject {
 	subject := &history.Subject{AutoScaler: s.autoscaler, Profiles: s.profiles, ChartProfiles: s.platform.ChartProfiles, LacksNamespace: s.lacksNamespace}
-	for _, d := range s.objects.deployments {
+	target := s.autoscaler.Spec.TargetRef
+	for _, d := range s.objects.workloads {
+		if d.Object.GetName() != target.Name || d.Object.GetKind() != cmp.Or(target.Kind, kindDeployment) {
+			continue
+		}
 		for _, resource := range []v1alpha1.ResourceName{v1alpha1.ResourceCPU, v1alpha1.ResourceMemory} {
-			if d.Object.GetName() == s.autoscaler.Spec.TargetRef.Name && d.Text("spec.template.spec.resources.requests."+string(resource)) != "" {
+			if d.Text("spec.template.spec.resources.requests."+string(resource)) != "" {
 				subject.PodLevelRequests = append(subject.PodLevelRequests, resource)
 			}
 		}

@@ -20,11 +20,14 @@ const (
 	kindHPA        = "HorizontalPodAutoscaler"
 )
 
+// podTemplateKinds are the workloads whose manifests are checked for pod-level requests.
+var podTemplateKinds = []string{kindDeployment, "StatefulSet", "ReplicaSet", "Rollout", "CloneSet"}
+
 const handoverHint = "to replay an HPA or a ScaledObject, first draft its AutoScaler with kubectl autoscaler handover"
 
 // objects are the input documents. They are decoded only when used.
 type objects struct {
-	autoscalers, hpas, deployments []*manifest.Document
+	autoscalers, hpas, workloads []*manifest.Document
 	profiles                       map[string]*manifest.Document
 }
 
@@ -35,7 +38,7 @@ func (o *options) readObjects(ctx context.Context, files []string) (objects, err
 		return apiVersion == ours && (kind == kindAutoScaler || kind == kindProfile) || slices.Contains(hpas, apiVersion) && kind == kindHPA
 	}
 	source := manifest.Source{In: o.streams.In, Ours: isReplayed, Keep: func(apiVersion, kind string) bool {
-		return isReplayed(apiVersion, kind) || kind == kindDeployment
+		return isReplayed(apiVersion, kind) || slices.Contains(podTemplateKinds, kind)
 	}}
 	set := source.Read(files...)
 	if err := kustomize.Expand(ctx, &source, set); err != nil {
@@ -53,12 +56,12 @@ func (o *options) readObjects(ctx context.Context, files []string) (objects, err
 		switch d.Object.GetKind() {
 		case kindAutoScaler:
 			found.autoscalers = append(found.autoscalers, d)
-		case kindDeployment:
-			found.deployments = append(found.deployments, d)
 		case kindProfile:
 			found.profiles[d.Object.GetName()] = d
-		default:
+		case kindHPA:
 			found.hpas = append(found.hpas, d)
+		default:
+			found.workloads = append(found.workloads, d)
 		}
 	}
 	return found, errors.Join(errs...)

@@ -45,7 +45,7 @@ func replayed(name string, random *rand.Rand) result.Workload {
 	for minute := range 24 * 60 {
 		usual := 10 - 7*math.Cos(2*math.Pi*float64(minute)/(24*60))
 		needed := usual + random.Float64()
-		if minute/10 == 54 {
+		if minute/30 == 18 {
 			needed *= 1.7
 		}
 		day.Needed = append(day.Needed, float32(needed))
@@ -97,7 +97,7 @@ func (fullDisk) Write([]byte) (int, error) { return 0, errFull }
 func TestWrite(t *testing.T) {
 	t.Run("has the total, and both charts of each replayed workload", func(t *testing.T) {
 		page := written(t, fleetOf(10))
-		assert.Contains(t, page, "Across 9 replayed workloads, the recommended settings save 9.0 cores (12%), and are short of capacity for 5h24m instead of 6h.")
+		assert.Contains(t, page, "Across 9 replayed workloads, the recommended settings save 9.0 cores (12%), and are short of capacity for 5h24m in total instead of 6h.")
 		assert.Equal(t, 2*9, strings.Count(page, "<svg"))
 		assert.Contains(t, page, "The metric comes from an adapter")
 		assert.Less(t, len(page), 9*60_000, "the size limits how large a fleet can be")
@@ -134,10 +134,10 @@ func TestVerdict(t *testing.T) {
 	for want, total := range map[string]result.Total{
 		"No workload could be replayed.":                                    {},
 		"The search found no better settings for the 2 replayed workloads.": {Replayed: 2, Current: today, Recommended: today},
-		"Across 1 replayed workload, the recommended settings cost an additional 0.50 cores (10%), and are short of capacity for 5m instead of 1h30m.": {
+		"Across 1 replayed workload, the recommended settings cost an additional 0.50 cores (10%), and are short of capacity for 5m in total instead of 1h30m.": {
 			Replayed: 1, Current: today, Recommended: result.Sum{Replicas: 11, Cores: 5.5, ShortMinutes: 5},
 		},
-		"Across 1 replayed workload, the recommended settings save 2.0 replicas (20%), and are short of capacity for 0s instead of 30s.": {
+		"Across 1 replayed workload, the recommended settings save 2.0 replicas (20%), and are short of capacity for 0s in total instead of 30s.": {
 			Replayed: 1, Current: result.Sum{Replicas: 10, ShortMinutes: 0.5}, Recommended: result.Sum{Replicas: 8},
 		},
 	} {

@@ -55,7 +55,7 @@ func verdict(total *result.Total) string {
 		s.amount = -s.amount
 		cost = "cost an additional " + s.String()
 	}
-	return fmt.Sprintf("Across %s, the recommended settings %s, and are short of capacity for %s instead of %s.",
+	return fmt.Sprintf("Across %s, the recommended settings %s, and are short of capacity for %s in total instead of %s.",
 		workloads, cost, formatMinutes(total.Recommended.ShortMinutes), formatMinutes(total.Current.ShortMinutes))
 }
 
