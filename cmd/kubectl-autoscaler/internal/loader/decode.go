@@ -26,7 +26,8 @@ type strictSpec struct {
 	v1alpha1.AutoScalerSpec
 	Metrics []struct {
 		plainMetric
-		TargetPerReplica v1alpha1.Quantity `json:"targetPerReplica"`
+		TargetPerReplica    v1alpha1.Quantity `json:"targetPerReplica"`
+		ActivationThreshold v1alpha1.Quantity `json:"activationThreshold"`
 	} `json:"metrics"`
 }
 

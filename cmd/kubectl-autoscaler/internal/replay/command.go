@@ -113,7 +113,7 @@ func Command(streams cli.Streams, platform *Platform) *cobra.Command {
 	flags.StringVar(&o.source.To, "to", "", "End of the replay, in the same formats. Defaults to now with --prometheus.")
 	flags.DurationVar(&o.source.Step, "step", 0, "Time between two recorded values. Defaults to the poll interval with --prometheus, and is detected in files.")
 	flags.DurationVar(&o.readyAfter, "ready-after", 30*time.Second, "Time that a new pod takes to become ready.")
-	flags.Int32Var(&o.replicas, "replicas", 0, "Initial replica count. Defaults to minReplicas.")
+	flags.Int32Var(&o.replicas, "replicas", 0, "Initial replica count. Defaults to minReplicas, or 1 if that is 0.")
 	flags.StringArrayVar(&o.compare, "compare", nil, "What to compare with: hpa (an HPA with the same bounds and targets), forecast (the same AutoScaler with a forecast), or a file that contains an HPA or another AutoScaler. Can be repeated.")
 	flags.StringArrayVar(&o.capacity, "capacity", nil, "Load that one replica can handle. Defaults to the target plus 10% or toleranceUp, whichever is larger. With several metrics, pass METRIC=LOAD for each.")
 	flags.Var(&o.fail, "fail", "Percentage of queries that fail, for example 5%. The same queries fail for every autoscaler and in every run.")
@@ -188,7 +188,8 @@ func (o *options) simulate(ctx context.Context, in *input, baselines []baseline,
 		opts.Autoscalers = append(opts.Autoscalers, r.name)
 		opts.Interval = min(opts.Interval, r.autoscaler.Interval())
 	}
-	replicas := in.autoscaler.Spec.MinReplicas
+	// An autoscaler that cannot scale to zero would take a count of 0 for a stopped workload, and leave it there.
+	replicas := max(1, in.autoscaler.Spec.MinReplicas)
 	if o.replicas > 0 {
 		replicas = o.replicas
 	}

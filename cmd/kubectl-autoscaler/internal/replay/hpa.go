@@ -25,7 +25,8 @@ import (
 // defaultCPUUtilization is the target of an HPA without metrics.
 const defaultCPUUtilization = 80
 
-// equivalentHPA returns an HPA with the AutoScaler's bounds and targets, and the default behavior.
+// equivalentHPA returns an HPA with the AutoScaler's bounds and targets, and the default behavior. It keeps one
+// replica, because an HPA does not scale to zero by default.
 func (s *input) equivalentHPA() (baseline, error) {
 	a := s.autoscaler
 	if len(a.Spec.Metrics) == 0 {
@@ -43,7 +44,7 @@ func (s *input) equivalentHPA() (baseline, error) {
 		}
 		metrics = append(metrics, hpa.Metric{Name: m.Name, Target: target})
 	}
-	return newHPABaseline(defaultHPA, hpa.Spec(a.Spec.MinReplicas, a.Spec.MaxReplicas, metrics), inOrder(len(metrics)))
+	return newHPABaseline(defaultHPA, hpa.Spec(max(1, a.Spec.MinReplicas), a.Spec.MaxReplicas, metrics), inOrder(len(metrics)))
 }
 
 // baselineFromHPA validates an HPA as the API server would.
