@@ -95,7 +95,7 @@ func startFleetWithHistory(t *testing.T, workloads int, prometheus string) strin
 			Name: corev1.ResourceCPU, Target: autoscalingv2.MetricTarget{Type: autoscalingv2.UtilizationMetricType, AverageUtilization: new(int32(60))},
 		}}}
 		for _, object := range []client.Object{&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.Namespace}}, deployment, hpa} {
-			if err := admin.Create(t.Context(), object); client.IgnoreAlreadyExists(err) != nil {
+			if err := client.IgnoreAlreadyExists(admin.Create(t.Context(), object)); err != nil {
 				return err
 			}
 		}
