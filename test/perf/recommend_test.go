@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -14,6 +15,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/prometheus/common/expfmt"
+	"github.com/prometheus/common/model"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
@@ -44,6 +47,7 @@ func TestRecommend(t *testing.T) {
 	prometheus := backfill.Start(t)
 	kubeconfig := startFleetWithHistory(t, workloads, prometheus)
 	t.Logf("set up %d workloads in %s", workloads, time.Since(began).Round(time.Second))
+	cpuOfSetup := prometheusCPU(t, prometheus)
 
 	var out bytes.Buffer
 	command := exec.CommandContext(t.Context(), plugin, "recommend", "-A", "--kubeconfig", kubeconfig, "--prometheus", prometheus, "-o", "json")
@@ -59,9 +63,23 @@ func TestRecommend(t *testing.T) {
 	require.NoError(t, json.Unmarshal(out.Bytes(), &fleet))
 	t.Logf("%d workloads in %s, with %s of the plugin's CPU time and a peak of %.0f MiB",
 		workloads, took.Round(time.Second), (state.UserTime() + state.SystemTime()).Round(time.Second), mebibytes(peak))
+	t.Logf("Prometheus used %.0f s of CPU time for the queries, and %.0f s for the setup", prometheusCPU(t, prometheus)-cpuOfSetup, cpuOfSetup)
 	assert.Equal(t, workloads, fleet.Total.Replayed)
 	assert.LessOrEqual(t, took, time.Duration(workloads)*maxRecommendTimePerWorkload)
 	assert.LessOrEqual(t, peak, float64(maxRecommendMemory))
+}
+
+// prometheusCPU returns the seconds of CPU time that a Prometheus has used, by its own metrics.
+func prometheusCPU(t *testing.T, url string) float64 {
+	t.Helper()
+	response, err := http.Get(url + "/metrics")
+	require.NoError(t, err)
+	defer response.Body.Close()
+	parser := expfmt.NewTextParser(model.UTF8Validation)
+	families, err := parser.TextToMetricFamilies(response.Body)
+	require.NoError(t, err)
+	require.Contains(t, families, "process_cpu_seconds_total")
+	return families["process_cpu_seconds_total"].GetMetric()[0].GetCounter().GetValue()
 }
 
 // resetPeakMemory frees what the setup used, and makes the kernel forget it.
