@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"slices"
 
-	appsv1 "k8s.io/api/apps/v1"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -84,7 +83,7 @@ func (a *autoscaler) hpaBehavior() (behavior *autoscalingv2.HorizontalPodAutosca
 // target returns the kind and the name of the scaled object.
 func (a *autoscaler) target() (schema.GroupVersionKind, string) {
 	ref := a.declared.Spec.TargetRef
-	apiVersion := cmp.Or(ref.APIVersion, appsv1.SchemeGroupVersion.String())
+	apiVersion := cmp.Or(ref.APIVersion, "apps/v1")
 	return schema.FromAPIVersionAndKind(apiVersion, cmp.Or(ref.Kind, "Deployment")), ref.Name
 }
 
