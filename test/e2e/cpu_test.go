@@ -127,7 +127,7 @@ func (w *testEnv) expectCPUScaling(who string, load cpuLoad) {
 
 // takeOverFromHPA follows docs/handover-hpa.md, and returns the time at which the AutoScaler held the count.
 func (w *testEnv) takeOverFromHPA() time.Time {
-	draft := w.draftFromHPA()
+	draft := w.draft("hpa/" + service)
 	require.Contains(w, draft, "dryRun: true")
 	w.applyDraft(draft)
 	w.waitForCondition(shop, service, v1alpha1.ConditionMetricsAvailable, v1alpha1.ReasonSamplesValid)
@@ -149,12 +149,12 @@ func (w *testEnv) takeOverFromHPA() time.Time {
 	return claimed
 }
 
-// draftFromHPA returns the manifest that the plugin prints. Its advice goes to the test's log.
-func (w *testEnv) draftFromHPA() string {
+// draft returns the manifest that the handover command prints. Its advice goes to the test's log.
+func (w *testEnv) draft(source string) string {
 	w.Helper()
 	plugin, err := binaries.Checkout(w.Context(), os.Stderr, "./cmd/kubectl-autoscaler")
 	require.NoError(w, err)
-	command := exec.CommandContext(w.Context(), plugin, "handover", "hpa/"+service, "--namespace="+shop, "--kubeconfig="+w.kubeconfig)
+	command := exec.CommandContext(w.Context(), plugin, "handover", source, "--namespace="+shop, "--kubeconfig="+w.kubeconfig)
 	command.Stderr = w.Output()
 	draft, err := command.Output()
 	require.NoError(w, err)

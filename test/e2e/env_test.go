@@ -193,7 +193,7 @@ func (w *testEnv) dumpDiagnostics() {
 	}
 }
 
-// reportBuffer collects the report that docs/acceptance.md quotes.
+// reportBuffer collects the report that a test writes to bin/e2e.
 type reportBuffer struct {
 	mu   sync.Mutex
 	text strings.Builder
