@@ -34,12 +34,14 @@ func (e *evaluation) isIdle() bool {
 	return e.target.idle && e.claim.ownership != nil
 }
 
-// recognizeIdle finds out whose a count of 0 is. managedFields prove a 0 to be ours even if the binding was
-// lost, and to be a person's even if the operator missed the wake before it.
+// recognizeIdle finds out whose a count of 0 is. managedFields rarely tell, because a Scale omits a count
+// of 0, so the status stands in for a binding that was lost.
 func (e *evaluation) recognizeIdle(b *v1alpha1.ScaleBinding) {
 	t := &e.target
 	marked := b.Spec.Idle && !e.wasFreeForLong(b) && (!t.scaledByOthers() || t.scaledBy == b.Spec.IdledBy)
-	t.idle = t.replicas == 0 && (marked || t.scaledByUs() || e.adoptsZero(b))
+	before := &e.autoScaler.Status
+	lost := before.Idle && before.TargetUID == t.uid && !b.Confirmed(t.uid)
+	t.idle = t.replicas == 0 && (marked || lost || t.scaledByUs() || e.adoptsZero(b))
 }
 
 // wasFreeForLong reports whether an unconfirmed claim follows a long time without an owner.
@@ -101,10 +103,10 @@ func (r *Reconciler) setIdle(ctx context.Context, e *evaluation, idle bool, idle
 }
 
 // noteManualWake gives the count with which a person has woken an idle workload a full window. The guard
-// allows that, so it is no contention either.
+// allows that, so it is no contention either. The API server records no manager of a /scale write from 0.
 func (e *evaluation) noteManualWake() {
 	s, t := e.state, &e.target
-	if s.baseline != nil && s.baseline.target == t.uid && s.baseline.replicas == 0 && t.replicas > 0 && t.scaledByOthers() {
+	if s.baseline != nil && s.baseline.target == t.uid && s.baseline.replicas == 0 && t.replicas > 0 && (t.scaledByOthers() || t.unowned) {
 		s.suspend()
 		s.baseline, s.unconfirmed, s.owned = nil, nil, 0
 	}
