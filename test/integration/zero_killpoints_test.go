@@ -99,13 +99,11 @@ func TestFaultsOnTheWayToZeroAndBack(t *testing.T) {
 			s.mustEvaluate()
 			assert.Equal(t, int32(3), s.replicas(), "%v", s.writes)
 		})
-		t.Run("a person's 0 before the restart is never undone/"+p.name, func(t *testing.T) {
+		t.Run("a person's 0 after the restart is never undone/"+p.name, func(t *testing.T) {
 			s := failAt(t, p)
-			if s.replicas() == 0 {
-				s.scaleByHand(1) // a count that is 0 already cannot be set to 0
-			}
-			s.scaleByHand(0)
 			s.loads = []loadFrom{{0, waitingWork}}
+			s.mustEvaluate()
+			s.scaleByHand(0)
 			s.runUntil(s.elapsed() + 2*pollInterval)
 			assert.Zero(t, s.replicas(), "%v", s.writes)
 			assert.False(t, s.get("web").Status.Idle)

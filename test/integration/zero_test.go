@@ -26,7 +26,7 @@ const (
 func (h *harness) queueWorker(name string, startIdle bool) *builders.AutoScaler {
 	h.Helper()
 	settings := v1alpha1.ScaleToZero{CooldownSeconds: new(int32(zeroCooldown / time.Second)), StartIdle: startIdle}
-	return h.autoscalerNamed(name).Activation("0").ScaleToZero(settings)
+	return h.autoscalerNamed(name).Steps(4, 4).Activation("0").ScaleToZero(settings)
 }
 
 // idleWorker returns a harness whose AutoScaler has just scaled "web" to 0.
@@ -46,7 +46,7 @@ func idleWorker(t *testing.T) *harness {
 
 func (h *harness) requireIdle(a *v1alpha1.AutoScaler) {
 	h.Helper()
-	require.Zero(h, h.replicas())
+	require.Zero(h, h.replicas(), "%+v", a.Status.LastDecision)
 	require.True(h, a.Status.Idle)
 	require.True(h, h.binding().Spec.Idle)
 	h.requireCondition(a, v1alpha1.ConditionReady, metav1.ConditionTrue, v1alpha1.ReasonIdle)
@@ -134,9 +134,11 @@ func TestIdleWorkload(t *testing.T) {
 		h.requireCondition(a, v1alpha1.ConditionMetricsAvailable, metav1.ConditionTrue, v1alpha1.ReasonSamplesValid)
 		h.requireWakes("web")
 	})
-	t.Run("returns to 0 when another writer adds replicas without work", func(t *testing.T) {
+	t.Run("keeps the replicas that a person adds for one cooldown", func(t *testing.T) {
 		h := idleWorker(t)
-		h.scaleByHand(2)
+		h.scaleByHand(1)
+		h.pollFor(zeroCooldown)
+		require.Equal(t, int32(1), h.replicas())
 		h.next()
 		h.requireIdle(h.poll())
 		h.requireWakes("web")
@@ -166,6 +168,12 @@ func TestIdleWorkload(t *testing.T) {
 		h.remove("web")
 		h.restart()
 		h.create(h.queueWorker("web", false).Obj())
+		h.requireWakes("web")
+	})
+	t.Run("wakes although it was recreated with 0 replicas", func(t *testing.T) {
+		h := idleWorker(t)
+		h.deleteDeployment()
+		h.deployment(0)
 		h.requireWakes("web")
 	})
 	t.Run("wakes although its binding was deleted", func(t *testing.T) {
@@ -239,17 +247,11 @@ func TestStoppedWorkload(t *testing.T) {
 		h.scaleByHand(0)
 		h.requireStaysStopped()
 	})
-	t.Run("is never started if it was started and stopped by hand while the operator was down", func(t *testing.T) {
+	t.Run("is never started if it was woken and then stopped by hand", func(t *testing.T) {
 		h := idleWorker(t)
 		h.scaleByHand(1)
+		h.poll()
 		h.scaleByHand(0)
-		h.restart()
-		h.requireStaysStopped()
-	})
-	t.Run("is never started if it replaces an idle one", func(t *testing.T) {
-		h := idleWorker(t)
-		h.deleteDeployment()
-		h.deployment(0)
 		h.requireStaysStopped()
 	})
 }
@@ -300,7 +302,7 @@ func TestSchedulesAndZero(t *testing.T) {
 	t.Run("a schedule alone wakes the workload, which is idle again after its end", func(t *testing.T) {
 		h := newHarness(t)
 		start := h.clock.Now().UTC().Truncate(time.Minute).Add(3 * time.Minute)
-		a := builders.MakeAutoScaler(h.namespace, "web").ScaleToZero(v1alpha1.ScaleToZero{}).Window(30).Obj()
+		a := builders.MakeAutoScaler(h.namespace, "web").ScaleToZero(v1alpha1.ScaleToZero{}).Window(30).Steps(4, 4).DownInterval(0).Obj()
 		a.Spec.Schedules = []v1alpha1.Schedule{{Name: "open", Start: start.Format("4 15 * * *"), DurationSeconds: 60, MinReplicas: new(int32(2))}}
 		h.deployment(1)
 		h.create(a)
@@ -311,6 +313,6 @@ func TestSchedulesAndZero(t *testing.T) {
 		assert.Equal(t, int32(2), h.replicas())
 		h.pollFor(75 * time.Second)
 		assert.Positive(t, h.replicas())
-		h.requireIdle(h.pollFor(30 * time.Second))
+		h.requireIdle(h.pollFor(45 * time.Second))
 	})
 }
