@@ -40,7 +40,7 @@ func WriteImage(ctx context.Context, archive, reference, program string) error {
 		}
 		program = built
 	}
-	return run(ctx, []string{"go", "run", "-C", filepath.Join(root, "test", "tools", "image"), ".", "--name=" + reference, "--output=" + archive, program})
+	return run(ctx, []string{"go", "run", "-C", filepath.Join(root, "hack", "image"), ".", "--name=" + reference, "--output=" + archive, program})
 }
 
 func (n *Node) makeImages(ctx context.Context, root string) error {
