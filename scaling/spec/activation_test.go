@@ -85,6 +85,7 @@ func TestScaleToZero(t *testing.T) {
 	})
 	t.Run("works with schedules alone", func(t *testing.T) {
 		a := worker().Obj()
+		a.Spec.Metrics = nil
 		a.Spec.Schedules = []v1alpha1.Schedule{{Name: "evening", Start: "0 18 * * *", DurationSeconds: 3600, MinReplicas: number(2)}}
 		p := policyOf(t, a)
 		assert.Zero(t, p.MinReplicas)

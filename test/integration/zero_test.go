@@ -302,7 +302,8 @@ func TestSchedulesAndZero(t *testing.T) {
 	t.Run("a schedule alone wakes the workload, which is idle again after its end", func(t *testing.T) {
 		h := newHarness(t)
 		start := h.clock.Now().UTC().Truncate(time.Minute).Add(3 * time.Minute)
-		a := builders.MakeAutoScaler(h.namespace, "web").ScaleToZero(v1alpha1.ScaleToZero{}).Window(30).Steps(4, 4).DownInterval(0).Obj()
+		a := builders.MakeAutoScaler(h.namespace, "web").ScaleToZero(v1alpha1.ScaleToZero{}).Window(30).Obj()
+		a.Spec.Metrics = nil
 		a.Spec.Schedules = []v1alpha1.Schedule{{Name: "open", Start: start.Format("4 15 * * *"), DurationSeconds: 60, MinReplicas: new(int32(2))}}
 		h.deployment(1)
 		h.create(a)
@@ -313,6 +314,6 @@ func TestSchedulesAndZero(t *testing.T) {
 		assert.Equal(t, int32(2), h.replicas())
 		h.pollFor(75 * time.Second)
 		assert.Positive(t, h.replicas())
-		h.requireIdle(h.pollFor(45 * time.Second))
+		h.requireIdle(h.pollFor(30 * time.Second))
 	})
 }
