@@ -214,6 +214,6 @@ func (a *Arbiter) setOwner(b *v1alpha1.ScaleBinding, c Claimant) {
 func nextEpoch(s *v1alpha1.ScaleBindingSpec) v1alpha1.ScaleBindingSpec {
 	return v1alpha1.ScaleBindingSpec{
 		TargetRef: s.TargetRef, Epoch: s.Epoch + 1, Guard: v1alpha1.GuardOpen,
-		Predecessor: s.Predecessor, Idle: s.Idle, IdledBy: s.IdledBy,
+		Predecessor: s.Predecessor, Idle: s.Idle,
 	}
 }

@@ -67,14 +67,13 @@ func (a *Arbiter) Confirm(ctx context.Context, b *v1alpha1.ScaleBinding, target 
 	return a.update(ctx, b, next, v1alpha1.PhaseHeld, guard, reason)
 }
 
-// SetIdle records whether a count of 0 is an AutoScaler's own. idledBy is the field manager whose 0 the
-// owner has adopted, if any.
-func (a *Arbiter) SetIdle(ctx context.Context, b *v1alpha1.ScaleBinding, idle bool, idledBy string) (*v1alpha1.ScaleBinding, error) {
-	if b.Spec.Idle == idle && b.Spec.IdledBy == idledBy {
+// SetIdle records whether a count of 0 is an AutoScaler's own.
+func (a *Arbiter) SetIdle(ctx context.Context, b *v1alpha1.ScaleBinding, idle bool) (*v1alpha1.ScaleBinding, error) {
+	if b.Spec.Idle == idle {
 		return b, nil
 	}
 	next := b.DeepCopy()
-	next.Spec.Idle, next.Spec.IdledBy = idle, idledBy
+	next.Spec.Idle = idle
 	if err := a.Writer.Update(ctx, next); err != nil {
 		return nil, err
 	}

@@ -82,7 +82,7 @@ func (r *Reconciler) confirm(ctx context.Context, e *evaluation) (err error) {
 	ctx, cancel := context.WithTimeout(ctx, claimDeadline)
 	defer cancel()
 	if e.target.idle { // before the confirmation, after which startIdle no longer applies
-		if err := r.markIdle(ctx, e); err != nil {
+		if err := r.setIdle(ctx, e, true); err != nil {
 			return err
 		}
 	}

@@ -34,14 +34,14 @@ func (e *evaluation) isIdle() bool {
 	return e.target.idle && e.claim.ownership != nil
 }
 
-// recognizeIdle finds out whose a count of 0 is. managedFields rarely tell, because a Scale omits a count
+// recognizeIdle finds out whose a count of 0 is. managedFields do not tell, because a Scale omits a count
 // of 0, so the status stands in for a binding that was lost.
 func (e *evaluation) recognizeIdle(b *v1alpha1.ScaleBinding) {
 	t := &e.target
-	marked := b.Spec.Idle && !e.wasFreeForLong(b) && (!t.scaledByOthers() || t.scaledBy == b.Spec.IdledBy)
+	marked := b.Spec.Idle && !e.wasFreeForLong(b)
 	before := &e.autoScaler.Status
 	lost := before.Idle && before.TargetUID == t.uid && !b.Confirmed(t.uid)
-	t.idle = t.replicas == 0 && (marked || lost || t.scaledByUs() || e.adoptsZero(b))
+	t.idle = t.replicas == 0 && (marked || lost || e.adoptsZero(b))
 }
 
 // wasFreeForLong reports whether an unconfirmed claim follows a long time without an owner.
@@ -66,15 +66,6 @@ func (e *evaluation) adoptsZero(b *v1alpha1.ScaleBinding) bool {
 	return e.autoScaler.StartsIdle() && !b.Confirmed(e.target.uid) && !heldBefore
 }
 
-// markIdle records in the binding that a count of 0 is, or is about to be, an AutoScaler's own.
-func (r *Reconciler) markIdle(ctx context.Context, e *evaluation) error {
-	var idledBy string
-	if e.target.idle && e.target.scaledByOthers() {
-		idledBy = e.target.scaledBy
-	}
-	return r.setIdle(ctx, e, true, idledBy)
-}
-
 // clearIdle removes the mark from the binding of a workload that is awake or stopped. It reads the count
 // live first, because a cache that has yet to see our 0 would turn that into a person's.
 func (r *Reconciler) clearIdle(ctx context.Context, e *evaluation) error {
@@ -87,11 +78,12 @@ func (r *Reconciler) clearIdle(ctx context.Context, e *evaluation) error {
 			return err
 		}
 	}
-	return r.setIdle(ctx, e, false, "")
+	return r.setIdle(ctx, e, false)
 }
 
-func (r *Reconciler) setIdle(ctx context.Context, e *evaluation, idle bool, idledBy string) error {
-	b, err := r.Arbiter.SetIdle(ctx, e.claim.binding, idle, idledBy)
+// setIdle records in the binding whether a count of 0 is, or is about to be, an AutoScaler's own.
+func (r *Reconciler) setIdle(ctx context.Context, e *evaluation, idle bool) error {
+	b, err := r.Arbiter.SetIdle(ctx, e.claim.binding, idle)
 	if err != nil {
 		return err
 	}

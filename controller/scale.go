@@ -66,7 +66,7 @@ func (r *Reconciler) scale(ctx context.Context, e *evaluation) (bool, error) {
 func (r *Reconciler) writeScale(ctx context.Context, e *evaluation, replicas int32) (version string, err error) {
 	defer r.locks.lock(e.bindingName())()
 	if replicas == 0 {
-		if err := r.markIdle(ctx, e); err != nil {
+		if err := r.setIdle(ctx, e, true); err != nil {
 			return "", err
 		}
 	}

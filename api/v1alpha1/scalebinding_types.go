@@ -98,11 +98,6 @@ type ScaleBindingSpec struct {
 	// It is recorded before the count is set to 0, and survives a change of the owner.
 	// +optional
 	Idle bool `json:"idle,omitempty"`
-	// idledBy is the field manager that had set the count to 0 before an AutoScaler with startIdle took
-	// over. A 0 that any other client sets through the scale subresource stops the workload.
-	// +kubebuilder:validation:MaxLength=1024
-	// +optional
-	IdledBy string `json:"idledBy,omitempty"`
 }
 
 // ManagerReference identifies a replica manager in the binding's namespace.

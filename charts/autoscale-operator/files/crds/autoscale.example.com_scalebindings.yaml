@@ -115,12 +115,6 @@ spec:
                   idle means that a replica count of 0 was set by an AutoScaler, which may wake the workload again.
                   It is recorded before the count is set to 0, and survives a change of the owner.
                 type: boolean
-              idledBy:
-                description: |-
-                  idledBy is the field manager that had set the count to 0 before an AutoScaler with startIdle took
-                  over. A 0 that any other client sets through the scale subresource stops the workload.
-                maxLength: 1024
-                type: string
               ownerRef:
                 description: ownerRef is the AutoScaler that owns the replica count.
                 properties:
