@@ -61,7 +61,7 @@ func (p *platform) cpuDemand(byTotal, byPods int32) {
 			for i := range cpuPods {
 				result = append(result, series(fmt.Sprintf(`"pod":"%s-%d"`, cpuWorkload, i), float64(byPods*cpuTarget)/100/cpuPods))
 			}
-		case strings.HasPrefix(query, "100 * sum"):
+		case strings.HasPrefix(query, "100 * sum") && strings.Contains(query, `owner_kind="Deployment"`):
 			result = append(result, series("", float64(byTotal*cpuTarget)))
 		default: // The share of the pods that are measured.
 			result = append(result, series("", 1))

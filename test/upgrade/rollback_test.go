@@ -39,24 +39,31 @@ func (p *platform) storeNewFields() {
 	p.demand("new-policy", 2)
 }
 
-// prepareRollback runs the commands of the manual, which need jq.
-func (p *platform) prepareRollback() {
+// prepareRollback runs the commands of the manual in its order. They need jq.
+func (p *platform) prepareRollback() (output string) {
 	p.Helper()
 	manual, err := os.ReadFile("../../docs/upgrade.md")
 	require.NoError(p, err)
-	_, section, _ := strings.Cut(string(manual), "### AutoScalers that use newer fields")
-	_, script, found := strings.Cut(section, "```sh elsewhere\n")
-	require.True(p, found)
-	script, _, _ = strings.Cut(script, "```")
+	_, sections, _ := strings.Cut(string(manual), "### AutoScalers that scale to zero")
+	sections, _, _ = strings.Cut(sections, "### The chart's MetricProfiles")
+	blocks := strings.Split(sections, "```sh elsewhere\n")[1:]
+	require.Len(p, blocks, 3)
+	var script strings.Builder
+	for _, block := range blocks {
+		commands, _, _ := strings.Cut(block, "```")
+		script.WriteString(commands)
+	}
 
 	dir := p.TempDir()
-	command := exec.CommandContext(p.Context(), "bash", "-o", "errexit", "-o", "pipefail", "-c", script)
+	command := exec.CommandContext(p.Context(), "bash", "-o", "errexit", "-o", "pipefail", "-c", script.String())
 	command.Dir = dir
 	path := filepath.Dir(p.tools.Path(binaries.Kubectl)) + string(os.PathListSeparator) + os.Getenv("PATH")
 	command.Env = []string{"HOME=" + dir, "KUBECONFIG=" + p.cluster.Kubeconfig(), "PATH=" + path}
-	output, err := command.CombinedOutput()
-	require.NoError(p, err, "%s", output)
+	printed, err := command.CombinedOutput()
+	output = string(printed)
+	require.NoError(p, err, output)
 	for name := range newFields {
-		assert.Contains(p, string(output), "/"+name+" patched")
+		assert.Contains(p, output, "/"+name+" patched")
 	}
+	return output
 }

@@ -40,6 +40,11 @@ type scenario struct {
 	newEndpoint bool
 	// reuseValues upgrades with --reuse-values instead of the flags.
 	reuseValues bool
+	// upgradedBefore rolls back to a revision that was itself an upgrade. Unlike an install, it lists the
+	// chart's profiles.
+	upgradedBefore bool
+	// kindsAndZero enables StatefulSets, and lets workloads become idle before the rollback.
+	kindsAndZero bool
 }
 
 func TestUpgrade(t *testing.T) {
@@ -49,6 +54,12 @@ func TestUpgrade(t *testing.T) {
 		"from the latest release":                        {from: release.Latest, flags: []string{latestValues}},
 		"from the latest release with a three-way merge": {from: release.Latest, flags: []string{latestValues, threeWayMerge}},
 		"from the latest release with a new endpoint":    {from: release.Latest, flags: []string{latestValues}, newEndpoint: true},
+		"from the latest release with new kinds and idle workloads": {
+			from: release.Latest, flags: []string{latestValues}, upgradedBefore: true, kindsAndZero: true,
+		},
+		"from the latest release's second revision with a three-way merge": {
+			from: release.Latest, flags: []string{latestValues, threeWayMerge}, upgradedBefore: true,
+		},
 	} {
 		t.Run(name, s.run)
 	}
@@ -59,6 +70,9 @@ func (s scenario) run(t *testing.T) {
 	hasProfiles := slices.Contains(s.flags, latestValues)
 	p.metrics.Value(4 * perReplica)
 	p.helm("install", append(s.flags, s.from.Chart(t), "--create-namespace", "--set=image.tag="+string(s.from), p.endpoints("main"))...)
+	if s.upgradedBefore {
+		p.helm("upgrade", s.from.Chart(t), "--reuse-values")
+	}
 	p.storeManifests(s.from)
 	p.storeWorkloads()
 	if hasProfiles {
@@ -77,6 +91,9 @@ func (s scenario) run(t *testing.T) {
 	if s.reuseValues {
 		upgrade = []string{"--reuse-values"}
 	}
+	if s.kindsAndZero {
+		upgrade = append(upgrade, withStatefulSets)
+	}
 	p.helm("upgrade", append(upgrade, currentChart, "--set=image.tag="+currentTag)...)
 	p.requireWorking("upgraded", 6)
 	assert.Equal(t, before, p.snapshot(), "after the upgrade")
@@ -84,11 +101,20 @@ func (s scenario) run(t *testing.T) {
 		p.requireProfilesPerPod(endpoints[0])
 	}
 	p.storeNewFields()
+	if s.kindsAndZero {
+		p.storeKindsAndZero()
+	}
 
-	p.prepareRollback()
-	p.helm("rollback", "1")
+	output := p.prepareRollback()
+	if s.kindsAndZero {
+		p.requireAwake(output)
+	}
+	p.helm("rollback")
 	p.requireWorking("rolled-back", 8)
 	assert.Equal(t, before, p.snapshot(), "after the rollback")
+	if s.kindsAndZero {
+		p.requireKindsAndZeroAreSafe()
+	}
 	if s.newEndpoint {
 		// The chart's profiles still name the new endpoint. These are the manual's steps for that case.
 		output, err := p.run(binaries.Kubectl, "delete", "metricprofiles", "--selector=app.kubernetes.io/managed-by=Helm")
@@ -184,7 +210,7 @@ func (p *platform) awaitEvaluated() {
 
 // isTemporary reports whether an object of this name is created after the first snapshot.
 func isTemporary(name string) bool {
-	return name == "upgraded" || name == "rolled-back" || newFields[name] != nil
+	return newFields[name] != nil || slices.Contains([]string{"upgraded", "rolled-back", namesake, idleDeployment, idleStatefulSet, idlePaused}, name)
 }
 
 func (p *platform) list(kinds ...string) []unstructured.Unstructured {
@@ -247,7 +273,8 @@ func (p *platform) watchForDips() (check func()) {
 		for event := range watcher.ResultChan() {
 			if d, ok := event.Object.(*appsv1.Deployment); ok {
 				key := client.ObjectKeyFromObject(d)
-				if *d.Spec.Replicas < counts[key] {
+				becameIdle := *d.Spec.Replicas == 0 && (d.Name == idleDeployment || d.Name == idlePaused)
+				if *d.Spec.Replicas < counts[key] && !becameIdle {
 					dips = append(dips, fmt.Sprintf("%s: %s from %d to %d", time.Now().Format(time.TimeOnly), key, counts[key], *d.Spec.Replicas))
 				}
 				counts[key] = *d.Spec.Replicas
