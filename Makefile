@@ -237,6 +237,10 @@ bench-admission: ## Measure what admission adds to a create, with up to 10,000 A
 bench-guard: ## Measure what the guard adds to writes, with up to 10,000 held Deployments.
 	@$(GO) test -tags=perf -timeout=30m -count=1 -v -run TestGuardCost ./test/perf
 
+.PHONY: bench-release
+bench-release: ## Compare admission and the guard for Deployments with the latest release (about 5 minutes).
+	@$(GO) test -tags=perf -timeout=30m -count=1 -v -run TestAgainstRelease ./test/perf
+
 .PHONY: bench-attack bench-fleet
 bench-attack: ## Measure the decision lag of other namespaces while one floods the work queue.
 	@$(GO) test -tags=perf -timeout=30m -count=1 -v -run TestAnAttackByEventsDelaysNobodyElse ./test/perf

@@ -81,18 +81,18 @@ func (r *reader) clear() {
 	}, "nothing is held")
 }
 
-// manage creates a Deployment, and its AutoScaler, which holds it.
-func (r *reader) manage(name string) {
+// manage creates the Deployment, and its AutoScaler, which holds it.
+func (r *reader) manage() {
 	r.Helper()
 	err := r.user.Create(r.Context(), builders.MakeMetricProfile(qps).Obj())
 	require.NoError(r, client.IgnoreAlreadyExists(err))
-	r.create(builders.Deployment(r.namespace, name, demanded), builders.MakeAutoScaler(r.namespace, name).Target(name).Metric("request-rate", qps, "100").Obj())
-	r.awaitHeld(name)
+	r.create(builders.Deployment(r.namespace, service, demanded), builders.MakeAutoScaler(r.namespace, service).Target(service).Metric("request-rate", qps, "100").Obj())
+	r.awaitHeld()
 }
 
-func (r *reader) awaitHeld(name string) {
+func (r *reader) awaitHeld() {
 	r.Helper()
-	eventually(r.cluster, name+" True Managing", func() string { return r.holderOf(name) + " " + r.reason(name, v1alpha1.ConditionReady) }, "held")
+	eventually(r.cluster, service+" True Managing", func() string { return r.holderOf(service) + " " + r.reason(service, v1alpha1.ConditionReady) }, "held")
 }
 
 // scaleWrites counts the writes of a replica count by the operator.
@@ -153,9 +153,9 @@ func TestAReaderWhoFollowsAPageGetsWhatItSays(t *testing.T) {
 		}
 	}
 	held := func(r *reader) {
-		r.manage(service)
+		r.manage()
 		r.follow(strings.TrimPrefix(r.Name(), t.Name()+"/"))
-		r.awaitHeld(service)
+		r.awaitHeld()
 	}
 	for _, p := range []struct {
 		name  string
@@ -169,7 +169,7 @@ func TestAReaderWhoFollowsAPageGetsWhatItSays(t *testing.T) {
 		{"handover-keda", handover(scaledObject())},
 		{"gitops", (*reader).gitops},
 		{"rbac", func(r *reader) {
-			r.manage(service)
+			r.manage()
 			r.follow("rbac")
 		}},
 		{"manual-takeover", held},
@@ -227,7 +227,7 @@ var (
 // runbooks runs every runbook command in a healthy cluster to catch typos and references to missing
 // objects.
 func (r *reader) runbooks() {
-	r.manage(service)
+	r.manage()
 	certManager, err := binaries.SourceDir(r.Context(), binaries.CertManager)
 	require.NoError(r, err)
 	r.run("kubectl apply --server-side -f " + filepath.Join(certManager, "deploy", "crds") + `
@@ -249,13 +249,13 @@ helm template autoscale-operator charts/autoscale-operator --namespace autoscale
 func (r *reader) disaster() {
 	isOwned := func() {
 		r.Helper()
-		r.awaitHeld(service)
+		r.awaitHeld()
 		var a v1alpha1.AutoScaler
 		require.NoError(r, r.get(&a, service))
 		assert.Equal(r, a.UID, r.binding().Spec.OwnerUID)
 		assert.Equal(r, a.Status.TargetUID, r.binding().Spec.TargetUID)
 	}
-	r.manage(service)
+	r.manage()
 	// The waiter comes first by name. It breaks a rule and the limit, as if those had become stricter.
 	waiter := builders.MakeAutoScaler(r.namespace, "a-waiter").Target(service).ClaimPolicy(v1alpha1.ClaimWait).Metric("request-rate", qps, "100").Obj()
 	waiter.Spec.MaxReplicas = v1alpha1.DefaultLimits.MaxReplicas + 1
@@ -275,7 +275,7 @@ func (r *reader) disaster() {
 	old.ObjectMeta = metav1.ObjectMeta{Namespace: old.Namespace, Name: old.Name}
 	tool := r.As(r, r.UserConfig("restore", "system:masters", "autoscale.example.com:break-glass"))
 	require.NoError(r, tool.Create(r.Context(), old.DeepCopy()))
-	r.manage(service)
+	r.manage()
 	isOwned()
 	assert.Greater(r, r.binding().Spec.Epoch, old.Spec.Epoch)
 
@@ -293,6 +293,6 @@ func (r *reader) disaster() {
 			r.run(b.Text)
 		}
 	}
-	r.awaitHeld(service)
+	r.awaitHeld()
 	assert.Equal(r, before, r.scaleWrites())
 }
