@@ -23,7 +23,7 @@ func autoScalerDesc(name, help string, labels ...string) *prometheus.Desc {
 
 var (
 	descInfo = autoScalerDesc("autoscale_autoscaler_info",
-		"The AutoScaler, its Deployment, and its mode: Active, Paused or DryRun. Always 1.", "deployment", "mode")
+		"The AutoScaler, its workload, and its mode: Active, Paused or DryRun. Always 1. The label deployment is the name of a Deployment, or Kind.group:name.", "deployment", "mode")
 	descRecommended = autoScalerDesc("autoscale_recommended_replicas",
 		"The raw demand of the usable metrics, before any bound; absent where no metric is usable.")
 	descForecast = autoScalerDesc("autoscale_forecast_replicas",
@@ -33,9 +33,9 @@ var (
 	descApplied = autoScalerDesc("autoscale_applied_replicas",
 		"The last count that this AutoScaler wrote.")
 	descTarget = autoScalerDesc("autoscale_target_replicas",
-		"The Deployment's spec.replicas.")
+		"The workload's replica count.")
 	descReady = autoScalerDesc("autoscale_ready_replicas",
-		"The Deployment's status.readyReplicas.")
+		"The workload's ready pods.")
 	descMin = autoScalerDesc("autoscale_min_replicas",
 		"The minReplicas in force, schedules included.")
 	descMax = autoScalerDesc("autoscale_max_replicas",
@@ -43,7 +43,7 @@ var (
 	descShadow = autoScalerDesc("autoscale_shadow_replicas",
 		"The count that a dry run keeps, as if it had written each of its decisions.")
 	descDivergence = autoScalerDesc("autoscale_shadow_divergence_replicas",
-		"Replicas of the dry run minus the Deployment's spec.replicas.")
+		"Replicas of the dry run minus the workload's replica count.")
 	descCovered = autoScalerDesc("autoscale_scale_down_window_covered",
 		"1 where the scale-down windows of all metrics are covered by observations, 0 where a scale-down waits for that.")
 	descContention = autoScalerDesc("autoscale_contention_changes",

@@ -1,11 +1,12 @@
-// Package controller keeps Deployments at the replica count that their AutoScaler's policy decides.
+// Package controller keeps workloads at the replica count that their AutoScaler's policy decides.
 //
 // A reconcile gathers facts in phases, decides, writes the scale, and derives the status from the
 // result. One file each:
 //
 //	validate    reconciler.go   the spec, by the validation of admission
-//	findTarget  target.go       the Deployment
+//	findTarget  target.go       the workload
 //	ensureClaim claim.go        the ScaleBinding that allows the write
+//	            idle.go         is a count of 0 our own?
 //	sample      samples.go      the newest samples of the metrics, from their sources (sources.go)
 //	            pods.go         which pods is a sample about?
 //	decide      reconciler.go   calls scaling.Decide

@@ -74,8 +74,11 @@ func (r *Reconciler) clearIdle(ctx context.Context, e *evaluation) error {
 	}
 	if !e.scaled {
 		live, err := r.liveScale(ctx, &e.target)
-		if err != nil || live.UID != e.target.uid || live.Spec.Replicas != e.target.replicas {
+		if err != nil {
 			return err
+		}
+		if live.UID != e.target.uid || live.Spec.Replicas != e.target.replicas {
+			return nil
 		}
 	}
 	return r.setIdle(ctx, e, false)

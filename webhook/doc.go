@@ -1,6 +1,6 @@
 // Package webhook decides whether an object may be stored.
 //
-//   - [AutoScalerValidator] refuses invalid AutoScalers and a second one for the same Deployment.
+//   - [AutoScalerValidator] refuses invalid AutoScalers and a second one for the same workload.
 //   - [AutoScalerDefaulter] sets the platform's defaults.
 //   - [MetricProfileValidator] refuses invalid MetricProfiles.
 //

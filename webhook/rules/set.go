@@ -38,7 +38,7 @@ func (s *Set) Uses(variable string) bool {
 // A violated rule only warns about an update that
 //   - only pauses the AutoScaler or makes it a dry run, because that is how a person takes over; or
 //   - changes nothing that the rule reads, unless the rule reads oldObject or request, or the update asks
-//     for another Deployment.
+//     for another workload.
 func (s *Set) Check(ctx context.Context, in Input) (field.ErrorList, []string) {
 	if s == nil || len(s.rules) == 0 {
 		return nil, nil
