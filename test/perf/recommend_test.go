@@ -72,7 +72,9 @@ func TestRecommend(t *testing.T) {
 // prometheusCPU returns the seconds of CPU time that a Prometheus has used, by its own metrics.
 func prometheusCPU(t *testing.T, url string) float64 {
 	t.Helper()
-	response, err := http.Get(url + "/metrics")
+	request, err := http.NewRequestWithContext(t.Context(), http.MethodGet, url+"/metrics", http.NoBody)
+	require.NoError(t, err)
+	response, err := http.DefaultClient.Do(request)
 	require.NoError(t, err)
 	defer response.Body.Close()
 	parser := expfmt.NewTextParser(model.UTF8Validation)
