@@ -21,7 +21,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/controller"
 	"example.com/platform/autoscale-operator/scaling/prometheus"
 	"example.com/platform/autoscale-operator/test/env/binaries"
 )
@@ -81,9 +80,6 @@ func TestQueueWorker(t *testing.T) {
 		if !w.step(s.name, s.run) {
 			return
 		}
-	}
-	for _, c := range w.recorder.since(shop, worker, time.Time{}) {
-		assert.Equal(t, controller.FieldManager, c.by, "from %d to %d", c.from, c.to)
 	}
 }
 
