@@ -46,7 +46,7 @@ func TestTimeline(t *testing.T) {
 			timeline := timelineOf(Panel{Height: 80, Series: []Series{{Values: exactly(0, value)}}})
 			svg, err := HTML(timeline)
 			require.NoError(t, err)
-			assert.NotRegexp(t, "NaN|Inf", svg, value)
+			assert.NotRegexp(t, "NaN|Inf", svg, "%g", value)
 			require.NoError(t, WritePNG(io.Discard, timeline))
 		}
 	})
