@@ -4,6 +4,7 @@
 package env
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -58,6 +59,7 @@ type settings struct {
 	oldest      bool
 	nodes       int
 	readyDelay  time.Duration
+	root        string
 }
 
 // Option adds a part to an environment.
@@ -90,6 +92,9 @@ func Nodes(count int, readyDelay time.Duration) Option {
 
 // OldestKubernetes has the API server behave as the oldest version that the chart supports.
 func OldestKubernetes() Option { return func(s *settings) { s.oldest = true } }
+
+// ChartOf installs the chart of another checkout, for example that of a release.
+func ChartOf(root string) Option { return func(s *settings) { s.root = root } }
 
 // Env is a running environment.
 type Env struct {
@@ -196,7 +201,7 @@ func start(ctx context.Context, s settings) (*Env, error) {
 		return nil, err
 	}
 	e := &Env{Config: c.Config(), cluster: c, audit: newAuditLog(c.AuditLogPath())}
-	err = e.install(ctx, root, s)
+	err = e.install(ctx, cmp.Or(s.root, root), s)
 	if err == nil && s.operator {
 		e.Metrics = fixture.StartMetricServer()
 		config := fmt.Sprintf("endpoints: [{name: main, url: %[1]q}, {name: other, url: %[1]q}]", e.Metrics.URL())

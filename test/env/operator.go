@@ -1,6 +1,7 @@
 package env
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -33,6 +34,8 @@ type OperatorOptions struct {
 	// Installation replaces the environment's, Kubeconfig that of the operator's account.
 	Installation *install.Installation
 	Kubeconfig   string
+	// Binary replaces the checkout's operator.
+	Binary string
 	// NoWait returns before the operator is ready.
 	NoWait bool
 }
@@ -84,7 +87,7 @@ func (e *Env) OperatorSpec(dir string, o OperatorOptions) (process.Spec, *Replic
 	}
 	config := filepath.Join(dir, "manager.yaml")
 	return process.Spec{
-		Name: "manager", Path: program, Dir: dir,
+		Name: "manager", Path: cmp.Or(o.Binary, program), Dir: dir,
 		Args: append(installation.Args(config, "0", operator.probes), o.Args...),
 		Ready: func(ctx context.Context) error {
 			_, err := operator.Ready(ctx)

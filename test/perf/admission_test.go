@@ -99,13 +99,7 @@ func startAdmissionBench(t *testing.T, report *strings.Builder) *admissionBench 
 	t.Helper()
 	cp := env.New(t, env.Own(), env.Webhooks(), env.Guard())
 	b := &admissionBench{T: t, client: newClient(t, cp.Config), table: tabwriter.NewWriter(report, 0, 0, 2, ' ', 0)}
-	now, hours, holder := metav1.NowMicro(), int32(10*3600), "somebody-else"
-	b.create(&coordinationv1.Lease{
-		ObjectMeta: metav1.ObjectMeta{Namespace: install.Namespace, Name: controller.FieldManager},
-		Spec:       coordinationv1.LeaseSpec{HolderIdentity: &holder, LeaseDurationSeconds: &hours, AcquireTime: &now, RenewTime: &now},
-	})
-	metrics := fixture.NewMetricServer(t)
-	b.pid = cp.StartOperator(t, env.OperatorOptions{Config: "endpoints: [{name: main, url: '" + metrics.URL() + "'}]"}).PID()
+	b.pid = startFollower(t, cp, env.OperatorOptions{}).PID()
 	b.exemptBareNamespaces()
 	for _, size := range admissionSizes {
 		b.create(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: benchNamespace("guarded", size)}})
@@ -125,6 +119,18 @@ func startAdmissionBench(t *testing.T, report *strings.Builder) *admissionBench 
 	require.Eventually(t, func() bool { return invalid("bare-100") == nil && invalid("guarded-100") != nil }, 30*time.Second, 50*time.Millisecond,
 		"the exemption does not take effect")
 	return b
+}
+
+// startFollower starts an operator that serves admission but never becomes the leader.
+func startFollower(t *testing.T, cp *env.Env, options env.OperatorOptions) *env.Replica {
+	t.Helper()
+	now, hours, holder := metav1.NowMicro(), int32(10*3600), "somebody-else"
+	require.NoError(t, cp.Client.Create(t.Context(), &coordinationv1.Lease{
+		ObjectMeta: metav1.ObjectMeta{Namespace: install.Namespace, Name: controller.FieldManager},
+		Spec:       coordinationv1.LeaseSpec{HolderIdentity: &holder, LeaseDurationSeconds: &hours, AcquireTime: &now, RenewTime: &now},
+	}))
+	options.Config = "endpoints: [{name: main, url: '" + fixture.NewMetricServer(t).URL() + "'}]\n" + options.Config
+	return cp.StartOperator(t, options)
 }
 
 func (b *admissionBench) exemptBareNamespaces() {

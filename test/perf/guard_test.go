@@ -53,28 +53,12 @@ type guardNamespace struct {
 // it. Index sizes are interleaved within one run.
 func TestGuardCost(t *testing.T) {
 	cp := env.New(t, env.Own(), env.Guard())
-	operator := newClient(t, cp.UserConfig(env.OperatorUser, "system:masters"))
-	deployer := newClient(t, cp.UserConfig("system:serviceaccount:argocd:deployer", "system:masters"))
+	operator, deployer := guardClients(t, cp)
 	var namespaces []*guardNamespace
 	for _, size := range guardSizes {
 		namespaces = append(namespaces, prepareGuardNamespace(t, operator, deployer, size))
 	}
-	measurements := []struct {
-		name string
-		do   func(ctx context.Context, namespace string, round int) error
-	}{
-		{"GET and PUT /scale by another, of a Deployment that is not held", func(ctx context.Context, namespace string, round int) error {
-			return scaleOnce(ctx, deployer, namespace, "free", int32(3+round%2))
-		}},
-		{"GET and PUT /scale by the operator", func(ctx context.Context, namespace string, round int) error {
-			return scaleOnce(ctx, operator, namespace, "held", int32(3+round%2))
-		}},
-		{"Deployment update by another, of a Deployment that is held", func(ctx context.Context, namespace string, round int) error {
-			d := builders.Deployment(namespace, "held", int32(3+round%2))
-			d.Spec.Template.Annotations = map[string]string{"round": fmt.Sprint(round)}
-			return deployer.Update(ctx, d, client.FieldOwner("deployer"))
-		}},
-	}
+	measurements := guardRequests(operator, deployer)
 	for round := range guardWarmUp + guardRounds {
 		for _, m := range measurements {
 			for i := range namespaces {
@@ -103,6 +87,34 @@ func TestGuardCost(t *testing.T) {
 	}
 	require.NoError(t, table.Flush())
 	t.Logf("the guard's cost, %d rounds:\n%s", guardRounds, report.String())
+}
+
+func guardClients(t *testing.T, cp *env.Env) (operator, deployer client.Client) {
+	t.Helper()
+	return newClient(t, cp.UserConfig(env.OperatorUser, "system:masters")),
+		newClient(t, cp.UserConfig("system:serviceaccount:argocd:deployer", "system:masters"))
+}
+
+// guardRequest is an allowed write in a guardNamespace.
+type guardRequest struct {
+	name string
+	do   func(ctx context.Context, namespace string, round int) error
+}
+
+func guardRequests(operator, deployer client.Client) []guardRequest {
+	return []guardRequest{
+		{"GET and PUT /scale by another, of a Deployment that is not held", func(ctx context.Context, namespace string, round int) error {
+			return scaleOnce(ctx, deployer, namespace, "free", int32(3+round%2))
+		}},
+		{"GET and PUT /scale by the operator", func(ctx context.Context, namespace string, round int) error {
+			return scaleOnce(ctx, operator, namespace, "held", int32(3+round%2))
+		}},
+		{"Deployment update by another, of a Deployment that is held", func(ctx context.Context, namespace string, round int) error {
+			d := builders.Deployment(namespace, "held", int32(3+round%2))
+			d.Spec.Template.Annotations = map[string]string{"round": fmt.Sprint(round)}
+			return deployer.Update(ctx, d, client.FieldOwner("deployer"))
+		}},
+	}
 }
 
 func quantile(times []time.Duration, q float64) time.Duration {
