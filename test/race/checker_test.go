@@ -27,7 +27,7 @@ func waiting(name string) op {
 
 func named(v verb, name string) op { return op{verb: v, name: name} }
 
-// aHolds is a history in which "a" was stored and holds the Deployment in epoch 1.
+// aHolds is a history in which "a" was stored and holds the workload in epoch 1.
 func aHolds(more ...porcupine.Operation) []porcupine.Operation {
 	return append([]porcupine.Operation{
 		at(1, 4, newOp(stored, "a", 0)), at(2, 3, newOp(bind, "a", 1)),
@@ -73,7 +73,7 @@ func TestTheModelRefusesWhatMustNeverHappen(t *testing.T) {
 		"a release of an owner that is alive":               aHolds(at(5, 6, newOp(bind, "", 2))),
 		"an epoch that is skipped":                          aHolds(at(5, 6, newOp(gone, "a", 0)), at(7, 8, newOp(bind, "b", 3))),
 		"an epoch that falls":                               aHolds(at(5, 6, newOp(bind, "a", 2)), at(7, 8, newOp(bind, "a", 1))),
-		"two admitted for one Deployment":                   aHolds(at(5, 6, newOp(stored, "b", 0))),
+		"two admitted for one workload":                     aHolds(at(5, 6, newOp(stored, "b", 0))),
 		"one admitted that lost its claim on the way":       {at(1, 2, newOp(bind, "a", 1)), at(3, 4, newOp(bind, "b", 2)), at(1, 6, newOp(stored, "a", 0))},
 		"a claim for an AutoScaler that is gone":            aHolds(at(5, 6, newOp(gone, "a", 0)), at(7, 8, newOp(bind, "", 2)), at(9, 10, newOp(bind, "a", 3))),
 		"a write by a non-owner":                            aHolds(at(5, 6, newOp(write, "b", 1))),
@@ -83,7 +83,7 @@ func TestTheModelRefusesWhatMustNeverHappen(t *testing.T) {
 		"a first write although there was an HPA all along": aHolds(at(1, 2, named(hpaStored, "")), at(5, 6, newOp(firstWrite, "a", 1))),
 		"a refusal that names a non-owner":                  aHolds(at(5, 6, named(refused, "b"))),
 		"a refusal that names a holder that is gone":        aHolds(at(5, 6, newOp(gone, "a", 0)), at(7, 8, named(refused, "a"))),
-		"a refusal though the Deployment is free":           {at(1, 2, named(refused, "a"))},
+		"a refusal though the workload is free":             {at(1, 2, named(refused, "a"))},
 		"a refusal for a claim that was released":           aHolds(at(5, 6, newOp(gone, "a", 0)), at(7, 8, newOp(bind, "", 2)), at(9, 10, named(refusedPending, "a"))),
 		"a refusal for a line that is empty":                {at(1, 2, named(refusedInLine, "a"))},
 		"a refusal for an HPA that is not there":            {at(1, 2, named(refusedByHPA, ""))},

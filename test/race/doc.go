@@ -1,9 +1,12 @@
-// Package race checks that only one AutoScaler at a time owns a Deployment's replica count. It runs
+// Package race checks that only one AutoScaler at a time owns a workload's replica count. It runs
 // two real operators behind one webhook address against a real API server, makes requests fail, stall
 // or lose their responses, and kills operators in the middle of a claim.
 //
-// Each round is one race over new Deployments. Client requests, operator requests (recorded by
-// proxies) and events from an independent watch are merged into one history per Deployment. The
+// Each round is one race over new workloads. Client requests, operator requests (recorded by
+// proxies) and events from an independent watch are merged into one history per workload. The
 // history must be linearizable as a lock with epochs (model_test.go) and must satisfy the invariants
 // in invariants_test.go.
+//
+// The rounds alternate between Deployments and StatefulSets. The real StatefulSet controller runs, so
+// its status writes race with the operators' scale writes.
 package race

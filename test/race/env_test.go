@@ -34,6 +34,7 @@ import (
 	"example.com/platform/autoscale-operator/test/env/install"
 	"example.com/platform/autoscale-operator/test/env/process"
 	"example.com/platform/autoscale-operator/test/fixture"
+	"example.com/platform/autoscale-operator/test/managers/kinds"
 )
 
 const (
@@ -81,16 +82,17 @@ type operator struct {
 
 func startTestEnv(t *testing.T, seed uint64) *testEnv {
 	t.Helper()
-	cp := env.New(t, env.Own(), env.Webhooks(), env.Guard())
+	cp := env.New(t, env.Own(), env.Webhooks(), env.Guard(), env.TargetKinds())
 	w := &testEnv{T: t, seed: seed, controlPlane: cp, recorder: newRecorder(), faults: newFaults(seed)}
 	var err error
 	w.client, err = client.NewWithWatch(unlimited(cp.Config), client.Options{Scheme: env.Scheme})
 	require.NoError(t, err)
 	w.watchAll()
+	w.startStatefulSetController()
 
 	metrics := fixture.NewMetricServer(t)
 	metrics.Value(demand)
-	config := "endpoints: [{name: main, url: '" + metrics.URL() + "'}]"
+	config := "endpoints: [{name: main, url: '" + metrics.URL() + "'}]\n" + kinds.Config
 	var ports []int
 	for i := range w.operators {
 		ports = append(ports, freePort(t))
@@ -103,11 +105,24 @@ func startTestEnv(t *testing.T, seed uint64) *testEnv {
 	}
 	// Retry, because fault injection is already active and may drop the admission response.
 	require.Eventually(t, func() bool {
-		err := w.client.Create(t.Context(), builders.MakeMetricProfile(profileName).Obj())
+		err := w.client.Create(t.Context(), builders.MakeMetricProfile(profileName).TargetKinds(v1alpha1.AllKinds).Obj())
 		return err == nil || apierrors.IsAlreadyExists(err)
 	}, 30*time.Second, 100*time.Millisecond, "the MetricProfile is admitted")
 	w.awaitAdmission()
 	return w
+}
+
+// startStatefulSetController runs no other controller, because that of the HPAs would write scales too.
+func (w *testEnv) startStatefulSetController() {
+	w.Helper()
+	tools, err := binaries.Build(w.Context(), os.Stderr, binaries.Controllers)
+	require.NoError(w, err)
+	controller, err := process.Start(w.Context(), process.Spec{
+		Name: "controllers", Path: tools.Path(binaries.Controllers), Dir: w.TempDir(),
+		Args: []string{"--kubeconfig=" + w.controlPlane.Kubeconfig(), "--only=statefulset"},
+	})
+	require.NoError(w, err)
+	w.Cleanup(func() { require.NoError(w, controller.Stop()) })
 }
 
 func unlimited(config *rest.Config) *rest.Config {
@@ -265,7 +280,12 @@ func (w *testEnv) watchAll() {
 		w.recorder.observeAutoScaler(obj.(*v1alpha1.AutoScaler), deleted)
 	})
 	w.startWatch(&appsv1.DeploymentList{}, func(obj runtime.Object, deleted bool) {
-		w.recorder.observeDeployment(obj.(*appsv1.Deployment), deleted)
+		d := obj.(*appsv1.Deployment)
+		w.recorder.observeWorkload(deployments, d, *d.Spec.Replicas, deleted)
+	})
+	w.startWatch(&appsv1.StatefulSetList{}, func(obj runtime.Object, deleted bool) {
+		s := obj.(*appsv1.StatefulSet)
+		w.recorder.observeWorkload(statefulSets, s, *s.Spec.Replicas, deleted)
 	})
 }
 

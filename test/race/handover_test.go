@@ -19,7 +19,7 @@ func waits(a *v1alpha1.AutoScaler) bool { return a.Spec.ClaimPolicy == v1alpha1.
 // handover creates an owner and two waiters, and expects a waiter to take over each time the owner is
 // deleted. If both already reported that they are waiting, the older one must go first.
 func (r *round) handover() error {
-	key, err := r.deployment("")
+	key, err := r.workload(r.kind, "")
 	if err != nil {
 		return err
 	}

@@ -11,10 +11,10 @@ import (
 )
 
 var (
-	uidA, uidB, deploymentUID = types.UID("a-uid"), types.UID("b-uid"), types.UID("web-uid")
+	uidA, uidB, workloadUID = types.UID("a-uid"), types.UID("b-uid"), types.UID("web-uid")
 )
 
-// aThenB returns a valid record: "a" owns the Deployment and scales it to 3, then "b" takes over and
+// aThenB returns a valid record: "a" owns the workload and scales it to 3, then "b" takes over and
 // scales it to 5.
 func aThenB() *target {
 	return &target{
@@ -32,14 +32,14 @@ func aThenB() *target {
 		},
 		bindings: []bindingEvent{
 			{revision: 3, owner: uidA, name: "a", epoch: 1, pending: true},
-			{revision: 4, owner: uidA, name: "a", epoch: 1, targetUID: deploymentUID, confirmed: true},
+			{revision: 4, owner: uidA, name: "a", epoch: 1, targetUID: workloadUID, confirmed: true},
 			{revision: 6, owner: uidB, name: "b", epoch: 2, pending: true},
-			{revision: 7, owner: uidB, name: "b", epoch: 2, targetUID: deploymentUID, confirmed: true},
+			{revision: 7, owner: uidB, name: "b", epoch: 2, targetUID: workloadUID, confirmed: true},
 			{revision: 9, epoch: 3},
 		},
-		deployments: []deploymentEvent{
-			{revision: 2, uid: deploymentUID, replicas: 1, created: true}, {revision: 5, uid: deploymentUID, replicas: 3},
-			{revision: 8, uid: deploymentUID, replicas: 5}, {revision: 10, uid: deploymentUID, replicas: 5, deleted: true},
+		workloads: []workloadEvent{
+			{revision: 2, uid: workloadUID, replicas: 1, created: true}, {revision: 5, uid: workloadUID, replicas: 3},
+			{revision: 8, uid: workloadUID, replicas: 5}, {revision: 10, uid: workloadUID, replicas: 5, deleted: true},
 		},
 	}
 }
@@ -80,15 +80,15 @@ func TestEachKindOfProblemIsFound(t *testing.T) {
 		"a count that no candidate requests":        {func(t *target) { t.candidates[1].counts[0] = 7 }, "a count of 5 that no candidate requests"},
 		"a write without a binding read":            {func(t *target) { t.reads[0] = t.reads[0][:1] }, "without reading its binding"},
 		"a write by a non-owner":                    {func(t *target) { t.candidates[0].counts, t.candidates[1].counts = []int32{5}, []int32{3} }, `revision 5: "b" scaled without reading`},
-		"a write after the next owner is confirmed": {func(t *target) { t.deployments[1].revision, t.scales[0].revision = 7, 7; t.bindings[3].revision = 6 }, `after "b" was confirmed in epoch 2`},
+		"a write after the next owner is confirmed": {func(t *target) { t.workloads[1].revision, t.scales[0].revision = 7, 7; t.bindings[3].revision = 6 }, `after "b" was confirmed in epoch 2`},
 		"a write of an old epoch after one of a new": {func(t *target) {
-			t.deployments[1], t.deployments[2] = t.deployments[2], t.deployments[1]
+			t.workloads[1], t.workloads[2] = t.workloads[2], t.workloads[1]
 		}, "a write of epoch 1 (a) after one of epoch 2"},
-		"a write before it is confirmed":             {func(t *target) { t.bindings[1].confirmed = false }, "not confirmed in epoch 1"},
-		"a write for another Deployment of the name": {func(t *target) { t.bindings[1].targetUID = "old" }, "not confirmed in epoch 1 for this Deployment"},
-		"a write during a quiet span":                {func(t *target) { t.quiet = []span{{60, 90}} }, "it had reported a conflicting HPA"},
-		"a write long after an HPA is there":         {hpaLongBefore, "after the HPA was stored"},
-		"a first write without an HPA list":          {func(*target) {}, "without a live HPA list"},
+		"a write before it is confirmed":           {func(t *target) { t.bindings[1].confirmed = false }, "not confirmed in epoch 1"},
+		"a write for another workload of the name": {func(t *target) { t.bindings[1].targetUID = "old" }, "not confirmed in epoch 1 for this workload"},
+		"a write during a quiet span":              {func(t *target) { t.quiet = []span{{60, 90}} }, "it had reported a conflicting HPA"},
+		"a write long after an HPA is there":       {hpaLongBefore, "after the HPA was stored"},
+		"a first write without an HPA list":        {func(*target) {}, "without a live HPA list"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			record := aThenB()

@@ -14,7 +14,7 @@ import (
 // writes check only the cache.
 const hpaCacheLag = 5 * time.Second
 
-// checkResult is the outcome of the checks on one Deployment's record.
+// checkResult is the outcome of the checks on one workload's record.
 type checkResult struct {
 	problems []string
 	// late lists writes that were in flight during an owner change. They started under the old owner and
@@ -72,7 +72,7 @@ func (v *checkResult) checkEpochs(t *target) {
 // attributedWrite is a stored scale write and the candidate it was made for.
 type attributedWrite struct {
 	scaleWrite
-	uid    types.UID // of the Deployment
+	uid    types.UID // of the workload
 	author *candidate
 	read   bindingRead
 }
@@ -81,7 +81,7 @@ type attributedWrite struct {
 // and adds it to the history.
 func (v *checkResult) attributeWrites(t *target) []attributedWrite {
 	var writes []attributedWrite
-	for _, d := range t.deployments {
+	for _, d := range t.workloads {
 		if d.created || d.deleted {
 			continue
 		}
@@ -133,7 +133,7 @@ func (v *checkResult) checkFencing(t *target, writes []attributedWrite) {
 			v.problem("revision %d: written for %q, which held epoch %d when it was looked up, after %q was confirmed in epoch %d",
 				w.revision, w.author.label, w.read.epoch, b.name, b.epoch)
 		case b.owner == w.author.uid:
-			v.problem("revision %d: written for %q, which is not confirmed in epoch %d for this Deployment", w.revision, w.author.label, b.epoch)
+			v.problem("revision %d: written for %q, which is not confirmed in epoch %d for this workload", w.revision, w.author.label, b.epoch)
 		default:
 			v.late = append(v.late, fmt.Sprintf("revision %d: for %q of epoch %d, %d ms after the read; epoch %d, owner %q, had begun",
 				w.revision, w.author.label, w.read.epoch, (w.ret-w.read.ret)/int64(time.Millisecond), b.epoch, b.name))

@@ -18,18 +18,18 @@ const (
 	bind verb = "bind"
 	// read is a read of the ScaleBinding by an independent client.
 	read verb = "read"
-	// stored means that an AutoScaler was created for, or retargeted to, the Deployment.
+	// stored means that an AutoScaler was created for, or retargeted to, the workload.
 	stored verb = "stored"
-	// gone means that the AutoScaler was deleted or retargeted to another Deployment.
+	// gone means that the AutoScaler was deleted or retargeted to another workload.
 	gone verb = "gone"
-	// refused means that a request was denied because the named AutoScaler owns the Deployment.
+	// refused means that a request was denied because the named AutoScaler owns the workload.
 	refused verb = "refused"
 	// refusedPending means that the named AutoScaler has an unconfirmed claim. This applies until the
 	// grace period ends, even if that AutoScaler no longer exists.
 	refusedPending verb = "refused, pending"
 	// refusedInLine means that the named AutoScaler was created earlier.
 	refusedInLine verb = "refused, in line"
-	// refusedByHPA means that an HPA targets the Deployment.
+	// refusedByHPA means that an HPA targets the workload.
 	refusedByHPA verb = "refused, HPA"
 	// write is a scale write. It spans from the preceding live binding read to the response.
 	write verb = "write"
@@ -40,13 +40,13 @@ const (
 	firstWrite verb = "first write"
 )
 
-// op is one operation on one Deployment.
+// op is one operation on one workload.
 type op struct {
 	verb verb
 	// owner and name are the AutoScaler's UID and name. They are empty for a free binding.
 	owner, name string
 	epoch       int64
-	// waits is true if the AutoScaler may be stored without owning the Deployment.
+	// waits is true if the AutoScaler may be stored without owning the workload.
 	waits bool
 }
 
@@ -73,11 +73,11 @@ func (o op) String() string {
 	return b.String()
 }
 
-// lock is the model state of one Deployment: its owner, epoch and candidates.
+// lock is the model state of one workload: its owner, epoch and candidates.
 type lock struct {
 	owner, name string
 	epoch       int64
-	// stored holds the UIDs of all AutoScalers that ever targeted the Deployment, and gone those that no
+	// stored holds the UIDs of all AutoScalers that ever targeted the workload, and gone those that no
 	// longer do. Both are sorted, space-terminated lists so that states are comparable.
 	stored, gone string
 	hpa          bool
@@ -89,7 +89,7 @@ func (l *lock) alive(uid string) bool {
 	return uid != "" && l.isStored(uid) && !l.isGone(uid)
 }
 
-// aliveByName reports whether the named AutoScaler targets the Deployment. names is keyed by UID.
+// aliveByName reports whether the named AutoScaler targets the workload. names is keyed by UID.
 func (l *lock) aliveByName(name string, names map[string]string) bool {
 	for _, uid := range strings.Fields(l.stored) {
 		if names[uid] == name && !l.isGone(uid) {

@@ -81,13 +81,17 @@ func parse(r *http.Request) (request, bool) {
 	return request{r.Method, parts[1], parts[2], parts[3], parts[4], parts[5]}, true
 }
 
-func (r request) isScale() bool { return r.resource == "deployments" && r.subresource == "scale" }
+func (r request) isScale() bool { return r.subresource == "scale" }
 
 func (r request) String() string {
 	return strings.Join([]string{r.method, r.group, r.namespace, r.resource, r.name, r.subresource}, " ")
 }
 
+// key is that of the workload whose scale or binding the request is for.
 func (r request) key() types.NamespacedName {
+	if key, ok := scaledKey(r.resource, r.subresource, r.namespace, r.name); ok {
+		return key
+	}
 	return types.NamespacedName{Namespace: r.namespace, Name: r.name}
 }
 

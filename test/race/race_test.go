@@ -131,6 +131,7 @@ func (r *run) round(parent context.Context, scenario, number int, namespace stri
 	s := scenarios[scenario]
 	o := &round{
 		testEnv: r.testEnv, ctx: ctx, scenario: s.name, number: number, namespace: namespace,
+		kind:   workloadKinds[number%len(workloadKinds)],
 		random: r.random(s.name, number), stored: map[*candidate]types.NamespacedName{},
 	}
 	began := time.Now()
@@ -167,7 +168,7 @@ func (r *run) checkTarget(o *round, key types.NamespacedName, failure error) boo
 	if err := porcupine.VisualizePath(m, info, path); err != nil {
 		r.Errorf("drawing the history: %v", err)
 	}
-	r.Errorf("seed %d, scenario %s, round %d, Deployment %s:\nthe round: %v\nlinearizable: %s\nproblems:\n  %s\nlate writes:\n  %s\nhistory (drawn in %s):\n%sbinding:\n%s",
+	r.Errorf("seed %d, scenario %s, round %d, workload %s:\nthe round: %v\nlinearizable: %s\nproblems:\n  %s\nlate writes:\n  %s\nhistory (drawn in %s):\n%sbinding:\n%s",
 		r.seed, o.scenario, o.number, key, failure, result, strings.Join(v.problems, "\n  "), strings.Join(v.late, "\n  "), path, timeline(v.history), formatEvents(record))
 	return false
 }
@@ -180,15 +181,15 @@ func prefixed(name string, lines []string) []string {
 	return out
 }
 
-// formatEvents lists the watch events of a Deployment and its binding.
+// formatEvents lists the watch events of a workload and its binding.
 func formatEvents(t *target) string {
 	var b strings.Builder
 	for _, s := range t.bindings {
 		fmt.Fprintf(&b, "  %d: epoch %d owner %q [%.8s] target [%.8s] confirmed %v pending %v deleted %v\n",
 			s.revision, s.epoch, s.name, s.owner, s.targetUID, s.confirmed, s.pending, s.deleted)
 	}
-	for _, d := range t.deployments {
-		fmt.Fprintf(&b, "  %d: Deployment [%.8s] %d replicas, created %v deleted %v\n", d.revision, d.uid, d.replicas, d.created, d.deleted)
+	for _, d := range t.workloads {
+		fmt.Fprintf(&b, "  %d: workload [%.8s] %d replicas, created %v deleted %v\n", d.revision, d.uid, d.replicas, d.created, d.deleted)
 	}
 	return b.String()
 }
@@ -228,14 +229,19 @@ func (r *run) assertAllWritesRecorded() {
 	r.Helper()
 	requests, err := r.controlPlane.Writes(r.Context(), "")
 	require.NoError(r, err)
-	audited := map[types.NamespacedName]int{}
+	audited, statusWrites := map[types.NamespacedName]int{}, 0
 	for _, q := range requests {
-		if q.Resource != "deployments" || q.Subresource != "scale" || q.Code != http.StatusOK {
+		if q.Resource == statefulSets.resource && q.Subresource == "status" {
+			statusWrites++
+		}
+		key, isScale := scaledKey(q.Resource, q.Subresource, q.Namespace, q.Name)
+		if !isScale || q.Code != http.StatusOK {
 			continue
 		}
 		assert.Equal(r, env.OperatorUser, q.User, "user that wrote the scale of %s/%s", q.Namespace, q.Name)
-		audited[types.NamespacedName{Namespace: q.Namespace, Name: q.Name}]++
+		audited[key]++
 	}
+	assert.Positive(r, statusWrites, "status writes of the StatefulSet controller")
 	_, _ = r.recorder.check(func() bool {
 		assert.Equal(r, audited, r.recorder.stored, "scale writes in the audit log must match the watch")
 		return true

@@ -7,7 +7,6 @@ import (
 	"sync"
 	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -42,7 +41,7 @@ type bindWrite struct {
 	epoch int64
 }
 
-// scaleWrite is an operator's write of a Deployment's scale that was stored.
+// scaleWrite is an operator's write of a workload's scale that was stored.
 type scaleWrite struct {
 	span
 	operator int
@@ -63,8 +62,8 @@ type bindingEvent struct {
 	deleted   bool
 }
 
-// deploymentEvent is a Deployment's replica count as the watch saw it.
-type deploymentEvent struct {
+// workloadEvent is a workload's replica count as the watch saw it.
+type workloadEvent struct {
 	revision uint64
 	uid      types.UID
 	replicas int32
@@ -73,24 +72,24 @@ type deploymentEvent struct {
 }
 
 // candidate is an AutoScaler in a race, identified by a label until it has a UID. Candidates for one
-// Deployment request distinct replica counts, so a stored count identifies its author.
+// workload request distinct replica counts, so a stored count identifies its author.
 type candidate struct {
 	label, name string
 	uid         types.UID
 	counts      []int32
 }
 
-// target is the record of one Deployment.
+// target is the record of one workload.
 type target struct {
 	ops    []clientOp
 	reads  map[int][]bindingRead // by operator
 	binds  []bindWrite
 	scales []scaleWrite
 	// scaleReads signals an imminent write, because operators read the scale just before writing.
-	scaleReads  int
-	bindings    []bindingEvent
-	deployments []deploymentEvent
-	candidates  []*candidate
+	scaleReads int
+	bindings   []bindingEvent
+	workloads  []workloadEvent
+	candidates []*candidate
 	// quiet lists the spans in which no scale write is allowed.
 	quiet []span
 	// hpaLists are the successful live lists of the namespace's HPAs.
@@ -106,7 +105,7 @@ type recorder struct {
 	targets map[types.NamespacedName]*target
 	// autoscalers holds the last observed version of each AutoScaler.
 	autoscalers map[types.NamespacedName]*v1alpha1.AutoScaler
-	// stored counts the scale writes that the watch saw, by Deployment.
+	// stored counts the scale writes that the watch saw, by workload.
 	stored map[types.NamespacedName]int
 	// changed is closed and replaced whenever the watch sees something.
 	changed chan struct{}
@@ -122,7 +121,7 @@ func newRecorder() *recorder {
 
 func (r *recorder) now() int64 { return time.Since(r.begin).Nanoseconds() }
 
-// update changes a Deployment's record under the lock. It ignores untracked Deployments.
+// update changes a workload's record under the lock. It ignores untracked workloads.
 func (r *recorder) update(key types.NamespacedName, change func(*target)) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -137,7 +136,7 @@ func (r *recorder) track(key types.NamespacedName) {
 	r.targets[key] = &target{reads: map[int][]bindingRead{}}
 }
 
-// untrack removes and returns a Deployment's record.
+// untrack removes and returns a workload's record.
 func (r *recorder) untrack(key types.NamespacedName) *target {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -146,7 +145,7 @@ func (r *recorder) untrack(key types.NamespacedName) *target {
 	return t
 }
 
-// register adds a candidate to the record of each Deployment it may target.
+// register adds a candidate to the record of each workload it may target.
 func (r *recorder) register(c *candidate, keys ...types.NamespacedName) {
 	for _, key := range keys {
 		r.update(key, func(t *target) { t.candidates = append(t.candidates, c) })
@@ -215,16 +214,16 @@ func (r *recorder) observeBinding(b *v1alpha1.ScaleBinding, deleted bool) {
 	r.update(nameOf(b), func(t *target) { t.bindings = append(t.bindings, seen); r.notify() })
 }
 
-func (r *recorder) observeDeployment(d *appsv1.Deployment, deleted bool) {
-	key := nameOf(d)
-	seen := deploymentEvent{revision: revision(d), uid: d.UID, replicas: *d.Spec.Replicas, deleted: deleted}
+func (r *recorder) observeWorkload(k workloadKind, obj metav1.Object, replicas int32, deleted bool) {
+	key := k.key(obj.GetNamespace(), obj.GetName())
+	seen := workloadEvent{revision: revision(obj), uid: obj.GetUID(), replicas: replicas, deleted: deleted}
 	r.update(key, func(t *target) {
-		last := t.deployment()
+		last := t.workload()
 		seen.created = last.uid != seen.uid
 		if !seen.created && !deleted && last.replicas == seen.replicas {
 			return
 		}
-		t.deployments = append(t.deployments, seen)
+		t.workloads = append(t.workloads, seen)
 		if !seen.created && !deleted {
 			r.stored[key]++
 		}
@@ -252,8 +251,8 @@ func (r *recorder) check(cond func() bool) (bool, <-chan struct{}) {
 // binding is the binding as last seen. The caller holds the recorder's lock.
 func (t *target) binding() bindingEvent { return last(t.bindings) }
 
-// deployment is the Deployment as last seen.
-func (t *target) deployment() deploymentEvent { return last(t.deployments) }
+// workload is the workload as last seen.
+func (t *target) workload() workloadEvent { return last(t.workloads) }
 
 func last[T any](of []T) T {
 	var none T
@@ -270,7 +269,7 @@ func (t *target) complete() bool {
 			return false
 		}
 	}
-	for _, d := range t.deployments {
+	for _, d := range t.workloads {
 		if !d.created && !d.deleted && !slices.ContainsFunc(t.scales, func(s scaleWrite) bool { return s.revision == d.revision }) {
 			return false
 		}

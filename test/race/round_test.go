@@ -14,6 +14,7 @@ import (
 	"time"
 
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -29,11 +30,12 @@ type round struct {
 	scenario  string
 	number    int
 	namespace string
+	kind      workloadKind
 	random    *rand.Rand
 	targets   []types.NamespacedName
 
 	mu sync.Mutex
-	// stored maps each stored candidate to its target Deployment.
+	// stored maps each stored candidate to its target workload.
 	stored map[*candidate]types.NamespacedName
 	hpa    *autoscalingv2.HorizontalPodAutoscaler
 }
@@ -51,12 +53,21 @@ const (
 	unavailable outcome = "no answer"
 )
 
-// deployment creates a Deployment of one replica and begins its record.
-func (r *round) deployment(suffix string) (types.NamespacedName, error) {
-	key := types.NamespacedName{Namespace: r.namespace, Name: fmt.Sprintf("%s-%05d%s", r.scenario, r.number, suffix)}
+// workload creates a workload of one replica and begins its record.
+func (r *round) workload(k workloadKind, suffix string) (types.NamespacedName, error) {
+	key := k.key(r.namespace, fmt.Sprintf("%s-%05d%s", r.scenario, r.number, suffix))
 	r.recorder.track(key)
 	r.targets = append(r.targets, key)
-	return key, r.client.Create(r.ctx, builders.Deployment(key.Namespace, key.Name, 1))
+	return key, r.client.Create(r.ctx, newWorkload(key))
+}
+
+// deleteWorkload also deletes the pods of a StatefulSet, because no garbage collector runs.
+func (r *round) deleteWorkload(key types.NamespacedName) error {
+	ref, err := targetRef(key), r.client.Delete(r.ctx, newWorkload(key))
+	if err != nil || ref.Kind == deployments.name {
+		return err
+	}
+	return r.client.DeleteAllOf(r.ctx, &corev1.Pod{}, client.InNamespace(key.Namespace), client.MatchingLabels{"app": ref.Name})
 }
 
 // candidate registers an AutoScaler that requests count replicas.
@@ -72,8 +83,10 @@ func perReplica(count int32) string {
 }
 
 func (r *round) autoscaler(c *candidate, key types.NamespacedName) *v1alpha1.AutoScaler {
-	return builders.MakeAutoScaler(key.Namespace, c.name).Target(key.Name).Bounds(1, 100).UpAtOnce().Poll(5).
+	a := builders.MakeAutoScaler(key.Namespace, c.name).Bounds(1, 100).UpAtOnce().Poll(5).
 		Metric("load", profileName, perReplica(c.counts[0])).Obj()
+	a.Spec.TargetRef = targetRef(key)
+	return a
 }
 
 // create creates an AutoScaler, retrying while admission is unavailable.
@@ -94,9 +107,9 @@ func (r *round) create(c *candidate, key types.NamespacedName, change ...func(*v
 	})
 }
 
-// move points an AutoScaler at another Deployment.
+// move points an AutoScaler at another workload.
 func (r *round) move(c *candidate, from, to types.NamespacedName) (outcome, error) {
-	patch := fmt.Appendf(nil, `{"spec":{"targetRef":{"name":%q}}}`, to.Name)
+	patch := fmt.Appendf(nil, `{"spec":{"targetRef":{"kind":%q,"name":%q}}}`, targetRef(to).Kind, targetRef(to).Name)
 	return r.retry(func() (outcome, error) {
 		a, call := r.autoscaler(c, from), r.recorder.now()
 		result, err := r.classify(to, call, r.client.Patch(r.ctx, a, client.RawPatch(types.MergePatchType, patch)))
@@ -190,7 +203,7 @@ func (r *round) readBinding(key types.NamespacedName) error {
 	return nil
 }
 
-// await blocks until cond is true for a Deployment's record.
+// await blocks until cond is true for a workload's record.
 func (r *round) await(key types.NamespacedName, what string, cond func(*target) bool) error {
 	for {
 		ok, changed := r.recorder.check(func() bool { return cond(r.recorder.targets[key]) })
@@ -209,11 +222,11 @@ func (r *round) timedOut(what string) error {
 	return fmt.Errorf("the round's deadline passed: %s: %w", what, context.Cause(r.ctx))
 }
 
-// awaitOwner waits until c is the confirmed owner and has scaled the Deployment.
+// awaitOwner waits until c is the confirmed owner and has scaled the workload.
 func (r *round) awaitOwner(c *candidate, key types.NamespacedName) error {
-	err := r.await(key, c.label+" owns and scales the Deployment", func(t *target) bool {
+	err := r.await(key, c.label+" owns and scales the workload", func(t *target) bool {
 		b := t.binding()
-		return b.owner == c.uid && b.confirmed && t.deployment().replicas == last(c.counts)
+		return b.owner == c.uid && b.confirmed && t.workload().replicas == last(c.counts)
 	})
 	return errors.Join(err, r.readBinding(key))
 }
@@ -251,7 +264,7 @@ func concurrently(all ...func() error) error {
 	return errors.Join(errs...)
 }
 
-// cleanup deletes the round's objects and waits until the bindings are released. Deployments are
+// cleanup deletes the round's objects and waits until the bindings are released. workloads are
 // deleted last, so observing a deletion means that all earlier writes were observed.
 func (r *round) cleanup() error {
 	var errs []error
@@ -263,8 +276,8 @@ func (r *round) cleanup() error {
 	}
 	for _, key := range r.targets {
 		errs = append(errs, r.awaitRelease(key), r.readBinding(key),
-			r.client.Delete(r.ctx, builders.Deployment(key.Namespace, key.Name, 0)),
-			r.await(key, "the deletion is observed", func(t *target) bool { return t.deployment().deleted }))
+			r.deleteWorkload(key),
+			r.await(key, "the deletion is observed", func(t *target) bool { return t.workload().deleted }))
 	}
 	return errors.Join(append(errs, r.awaitRecorded())...)
 }

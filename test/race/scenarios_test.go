@@ -28,10 +28,10 @@ var scenarios = []struct {
 	{"wait", (*round).handover},
 }
 
-// pair creates two or three AutoScalers concurrently for one Deployment. Exactly one must be admitted,
+// pair creates two or three AutoScalers concurrently for one workload. Exactly one must be admitted,
 // and the refusals must name the owner.
 func (r *round) pair() error {
-	key, err := r.deployment("")
+	key, err := r.workload(r.kind, "")
 	if err != nil {
 		return err
 	}
@@ -54,7 +54,7 @@ func (r *round) pair() error {
 // withHPA creates an AutoScaler and an HPA concurrently. Either one is refused, or both are stored and
 // the AutoScaler reports the conflict and does not scale until the HPA is deleted.
 func (r *round) withHPA() error {
-	key, err := r.deployment("")
+	key, err := r.workload(r.kind, "")
 	if err != nil {
 		return err
 	}
@@ -84,7 +84,7 @@ func (r *round) withHPA() error {
 }
 
 // createHPA creates an HPA after a short delay or just before the first scale write. A refusal is
-// fine, because the Deployment may already be owned.
+// fine, because the workload may already be owned.
 func (r *round) createHPA(key types.NamespacedName) error {
 	sleep(r.ctx, time.Duration(r.random.IntN(60))*time.Millisecond)
 	if r.random.IntN(4) == 0 {
@@ -92,7 +92,10 @@ func (r *round) createHPA(key types.NamespacedName) error {
 			return err
 		}
 	}
-	hpa, call := builders.HPA(key.Namespace, key.Name, key.Name), r.recorder.now()
+	ref := targetRef(key)
+	hpa := builders.HPA(key.Namespace, ref.Name, ref.Name)
+	hpa.Spec.ScaleTargetRef.Kind = ref.Kind
+	call := r.recorder.now()
 	err := r.client.Create(r.ctx, hpa)
 	switch {
 	case apierrors.IsForbidden(err), apierrors.IsInvalid(err):
@@ -172,12 +175,12 @@ func (r *round) awaitStatus(c *candidate, key types.NamespacedName, what string,
 	})
 }
 
-// retarget changes targetRef to a Deployment that is already owned, or that another AutoScaler is
-// retargeted to concurrently.
+// retarget changes targetRef to a workload that is already owned, or that another AutoScaler is
+// retargeted to concurrently. x and y have the same name, and differ only in their kind.
 func (r *round) retarget() error {
-	x, errX := r.deployment("-x")
-	y, errY := r.deployment("-y")
-	z, errZ := r.deployment("-z")
+	x, errX := r.workload(r.kind, "")
+	y, errY := r.workload(r.kind.other(), "")
+	z, errZ := r.workload(r.kind, "-z")
 	if err := errors.Join(errX, errY, errZ); err != nil {
 		return err
 	}
@@ -188,7 +191,7 @@ func (r *round) retarget() error {
 		func() (err error) { outcomes[1], err = r.create(b, y); return err },
 	)
 	if err != nil || outcomes != [2]outcome{admitted, admitted} {
-		return errors.Join(err, fmt.Errorf("two AutoScalers of two Deployments: %v", outcomes))
+		return errors.Join(err, fmt.Errorf("two AutoScalers of two workloads: %v", outcomes))
 	}
 	if r.random.IntN(3) == 0 {
 		return r.retargetToOwned(b, a, y, x)
@@ -200,13 +203,13 @@ func (r *round) retarget() error {
 func (r *round) retargetToOwned(mover, holder *candidate, y, x types.NamespacedName) error {
 	result, err := r.move(mover, y, x)
 	if err != nil || result != refusedHeld {
-		return errors.Join(err, fmt.Errorf("moved onto a Deployment that is held: %s", result))
+		return errors.Join(err, fmt.Errorf("moved onto a workload that is held: %s", result))
 	}
 	return errors.Join(r.awaitOwner(holder, x), r.awaitOwner(mover, y))
 }
 
 // retargetToContested moves the owners of x and y to z concurrently. The winner must release its old
-// Deployment, and the loser must keep its own.
+// workload, and the loser must keep its own.
 func (r *round) retargetToContested(a, b *candidate, x, y, z types.NamespacedName) error {
 	var outcomes [2]outcome
 	err := concurrently(
@@ -228,9 +231,9 @@ func (r *round) retargetToContested(a, b *candidate, x, y, z types.NamespacedNam
 }
 
 // recreate deletes the owner while a successor, possibly with the same name, is created. Some rounds
-// recreate the Deployment instead.
+// recreate the workload instead.
 func (r *round) recreate() error {
-	key, err := r.deployment("")
+	key, err := r.workload(r.kind, "")
 	if err != nil {
 		return err
 	}
@@ -282,15 +285,15 @@ func (r *round) replaceOwner(holder, successor *candidate, key types.NamespacedN
 	return errors.Join(err, r.awaitOwner(successor, key))
 }
 
-// replaceTarget deletes the Deployment and creates one of the same name.
+// replaceTarget deletes the workload and creates one of the same name.
 func (r *round) replaceTarget(holder *candidate, key types.NamespacedName) error {
-	if err := r.client.Delete(r.ctx, builders.Deployment(key.Namespace, key.Name, 0)); err != nil {
+	if err := r.deleteWorkload(key); err != nil {
 		return err
 	}
-	d := builders.Deployment(key.Namespace, key.Name, 1)
-	if err := r.client.Create(r.ctx, d); err != nil {
+	recreated := newWorkload(key)
+	if err := r.client.Create(r.ctx, recreated); err != nil {
 		return err
 	}
-	err := r.await(key, "the binding is confirmed for the new Deployment", func(t *target) bool { return t.binding().targetUID == d.UID })
+	err := r.await(key, "the binding is confirmed for the new workload", func(t *target) bool { return t.binding().targetUID == recreated.GetUID() })
 	return errors.Join(err, r.awaitOwner(holder, key))
 }
