@@ -27,7 +27,7 @@ const (
 
 // metric is one target, written both as an HPA's entry and for a MetricProfile.
 type metric struct {
-	// entry is YAML in which $workload stands for the workload's name.
+	// entry is YAML in which $workload stands for the name of the workload's service.
 	entry                     string
 	profile, targetPerReplica string
 }
@@ -78,7 +78,7 @@ func (tw *twin) targets() []metric {
 }
 
 func (tw *twin) objectMeta() metav1.ObjectMeta {
-	return metav1.ObjectMeta{Namespace: tw.workload.key.Namespace, Name: tw.workload.key.Name}
+	return metav1.ObjectMeta{Namespace: tw.workload.key.Namespace, Name: tw.workload.service()}
 }
 
 func (tw *twin) hpaSpec() autoscalingv2.HorizontalPodAutoscalerSpec {
@@ -89,7 +89,7 @@ func (tw *twin) hpaSpec() autoscalingv2.HorizontalPodAutoscalerSpec {
 	}
 	for _, m := range tw.targets() {
 		var entry autoscalingv2.MetricSpec
-		require.NoError(tw, yaml.UnmarshalStrict([]byte(strings.ReplaceAll(m.entry, "$workload", tw.workload.key.Name)), &entry))
+		require.NoError(tw, yaml.UnmarshalStrict([]byte(strings.ReplaceAll(m.entry, "$workload", tw.workload.service())), &entry))
 		spec.Metrics = append(spec.Metrics, entry)
 	}
 	return spec
@@ -139,7 +139,7 @@ func paste[To, From any](tw *twin, from From) To {
 
 // hasMetrics reads an autoscaler again and reports whether it can use its metrics.
 func (tw *twin) hasMetrics(object client.Object) bool {
-	require.NoError(tw, tw.bed.Client.Get(tw.Context(), tw.workload.key, object))
+	require.NoError(tw, tw.bed.Client.Get(tw.Context(), client.ObjectKeyFromObject(object), object))
 	if a, ok := object.(*v1alpha1.AutoScaler); ok {
 		return meta.IsStatusConditionTrue(a.Status.Conditions, v1alpha1.ConditionMetricsAvailable)
 	}

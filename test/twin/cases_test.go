@@ -12,7 +12,9 @@ import (
 
 // twinCase is a workload, what happens to it, and what its autoscalers should do.
 type twinCase struct {
-	name     string
+	name string
+	// kind defaults to deployment.
+	kind     *workloadKind
 	replicas int32
 	pod      podShape
 	app      podmodel.Application
@@ -23,6 +25,8 @@ type twinCase struct {
 	scaleUp *autoscalingv2.HPAScalingRules
 	steps   []step
 	want    expectation
+	// namesake runs alongside, with workloads of another kind that have the same namespace and names.
+	namesake *twinCase
 }
 
 const mebibyte = 1 << 20
@@ -34,7 +38,7 @@ var (
 	ordinary = podmodel.Application{ReadyAfter: 10 * time.Second, StartupCPU: 0.5}
 )
 
-// coreCases run in CI. An autoscaler that only sees totals gets each of them wrong.
+// coreCases run in CI. An autoscaler that only sees totals, or only names, gets each of them wrong.
 var coreCases = []twinCase{
 	{
 		name:     "memory just below its target holds through two rollouts",
@@ -88,6 +92,22 @@ var coreCases = []twinCase{
 		replicas: 4, load: 0.58, app: podmodel.Application{ReadyAfter: 90 * time.Second},
 		metrics: []metric{latency},
 		want:    likeHPA(6),
+	},
+	{
+		name:     "a Deployment shrinks next to a busy StatefulSet of its name",
+		replicas: 6, load: 1.7,
+		want: exactly(6, 3),
+		namesake: &twinCase{
+			name: "a StatefulSet grows next to a quiet Deployment of its name",
+			kind: statefulSet, replicas: 3, load: 3.5,
+			want: exactly(3, 6),
+		},
+	},
+	{
+		name: "a StatefulSet holds through a rollout that reuses the names of its pods",
+		kind: statefulSet, replicas: 4, load: 0.52, pod: podShape{cpu: "250m"}, app: slowStarter,
+		steps: []step{rollOut()},
+		want:  likeHPA(4),
 	},
 }
 
@@ -200,6 +220,25 @@ var furtherCases = []twinCase{
 		name:     "3 of 10 pods are evicted",
 		replicas: 10, load: 5.8, app: slowStarter,
 		steps: []step{breakPods(3, podmodel.Evicted)},
+		want:  likeHPA(10),
+	},
+
+	// StatefulSets, which add and remove one pod at a time.
+	{
+		name: "the load of a StatefulSet triples at once",
+		kind: statefulSet, replicas: 4, load: 2.3, app: ordinary,
+		steps: []step{setLoad(6.9)},
+		want:  growsTo(12),
+	},
+	{
+		name: "the scale-down of a StatefulSet does not bounce back",
+		kind: statefulSet, replicas: 10, load: 2.3,
+		want: likeHPA(4),
+	},
+	{
+		name: "a pod that crashes in a loop blocks the rollout of a StatefulSet",
+		kind: statefulSet, replicas: 10, load: 5.8, app: slowStarter,
+		steps: []step{beginRollout(withFault(podmodel.CrashLoop))},
 		want:  likeHPA(10),
 	},
 

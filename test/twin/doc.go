@@ -4,7 +4,7 @@
 // simulates. An HPA scales the first one, an AutoScaler with the HPA's own metrics the second, and
 // an AutoScaler with the chart's MetricProfiles the third. All run in real time with their default
 // settings, so a case has to outlast the scale-down window of five minutes. The cases run in
-// parallel.
+// parallel. The workloads are Deployments, unless the case asks for StatefulSets.
 //
 // The tests need the integration build tag. By default only the core cases run; TWIN=all, as in
 // make test-twin, runs all of them. To add a case, add a row to cases_test.go.

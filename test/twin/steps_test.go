@@ -53,8 +53,8 @@ func surge(fault podmodel.Fault) step {
 func breakPods(count int, fault podmodel.Fault) step {
 	return func(tw *twin) {
 		var pods corev1.PodList
-		key := tw.workload.key
-		require.NoError(tw, tw.bed.Client.List(tw.Context(), &pods, client.InNamespace(key.Namespace), client.MatchingLabels{podmodel.ServiceLabel: key.Name}))
+		labels := client.MatchingLabels{podmodel.ServiceLabel: tw.workload.service()}
+		require.NoError(tw, tw.bed.Client.List(tw.Context(), &pods, client.InNamespace(tw.workload.key.Namespace), labels))
 		for _, pod := range pods.Items[:count] {
 			broken := pod.DeepCopy()
 			metav1.SetMetaDataAnnotation(&broken.ObjectMeta, podmodel.FaultAnnotation, string(fault))

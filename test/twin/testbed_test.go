@@ -53,6 +53,7 @@ func startTestbed(t *testing.T) *testbed {
 	b.prometheusURL = "http://" + address
 
 	b.startOperator(t, "metricProfiles.enabled=true,config.metricsAPIs.external=true,"+
+		"config.targetKinds[0].apiVersion=apps/v1,config.targetKinds[0].kind=StatefulSet,"+
 		"config.endpoints[0].name=main,config.endpoints[0].url="+b.prometheusURL)
 	require.NoError(t, b.Client.Create(t.Context(), newLatencyProfile()))
 	return b

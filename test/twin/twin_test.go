@@ -3,6 +3,7 @@
 package twin
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -44,15 +45,17 @@ func TestTwin(t *testing.T) {
 	// The cases mostly wait, so t.Parallel with its limit of one test per core would be too slow.
 	var running sync.WaitGroup
 	for _, c := range cases {
-		running.Go(func() { t.Run(c.name, func(t *testing.T) { runCase(t, bed, c) }) })
+		namespace := bed.Namespace(t)
+		for c := &c; c != nil; c = c.namesake {
+			running.Go(func() { t.Run(c.name, func(t *testing.T) { runCase(t, bed, *c, namespace) }) })
+		}
 	}
 	running.Wait()
 }
 
 // runCase plays a case under the HPA and, at the same time, under the operator with each source.
-func runCase(t *testing.T, bed *testbed, c twinCase) {
+func runCase(t *testing.T, bed *testbed, c twinCase, namespace string) {
 	t.Helper()
-	namespace := bed.Namespace(t)
 	var hpa history
 	var hpaRuns, sources sync.WaitGroup
 	hpaRuns.Add(1)
@@ -87,8 +90,9 @@ type twin struct {
 // newTwin returns when the pods run under the initial load and the autoscaler has seen their metrics.
 func newTwin(t *testing.T, bed *testbed, c twinCase, namespace string, scaler autoscaler) *twin {
 	t.Helper()
-	tw := &twin{T: t, twinCase: c, bed: bed, service: bed.model.AddService(namespace, scaler.name, c.app)}
-	tw.workload = createWorkload(t, bed.Client, client.ObjectKey{Namespace: namespace, Name: scaler.name}, c.replicas, c.pod)
+	kind := cmp.Or(c.kind, deployment)
+	tw := &twin{T: t, twinCase: c, bed: bed, service: bed.model.AddService(namespace, kind.service(scaler.name), c.app)}
+	tw.workload = createWorkload(t, bed.Client, kind, client.ObjectKey{Namespace: namespace, Name: scaler.name}, c.replicas, c.pod)
 	running := c.replicas
 	if c.app.MaxScheduled > 0 {
 		running = min(running, c.app.MaxScheduled)
@@ -109,7 +113,7 @@ func (tw *twin) isMeasured(pods int) bool {
 	key := tw.workload.key
 	sampled := 0
 	for _, pod := range tw.bed.model.PodMetrics(key.Namespace) {
-		if pod.Labels[podmodel.ServiceLabel] == key.Name {
+		if pod.Labels[podmodel.ServiceLabel] == tw.workload.service() {
 			sampled++
 		}
 	}
@@ -117,7 +121,7 @@ func (tw *twin) isMeasured(pods int) bool {
 		irate(container_cpu_usage_seconds_total{%[1]s, container=%[2]q}[1m])
 		and on (pod) kube_pod_status_ready{%[1]s, condition="true"} == 1
 	) == %[3]d`
-	matchers := fmt.Sprintf(`namespace=%q, pod=~"%s-.+"`, key.Namespace, key.Name)
+	matchers := fmt.Sprintf(`namespace=%q, pod=~%q`, key.Namespace, key.Name+tw.workload.kind.podSuffix)
 	return sampled == pods && tw.bed.prometheusHas(tw.T, fmt.Sprintf(query, matchers, mainContainer, pods))
 }
 

@@ -20,35 +20,36 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"example.com/platform/autoscale-operator/test/builders"
 	"example.com/platform/autoscale-operator/test/env/podmodel"
 )
 
-// workload is the object that an autoscaler scales. Only this file knows that it is a Deployment.
+// workload is the object that an autoscaler scales.
 type workload struct {
 	client client.WithWatch
+	kind   *workloadKind
 	key    client.ObjectKey
 
 	mu       sync.Mutex
-	latest   *appsv1.Deployment
+	latest   client.Object
 	changes  []change
 	watchErr error
 }
 
 // createWorkload also records each replica count until the test ends.
-func createWorkload(t *testing.T, c client.WithWatch, key client.ObjectKey, replicas int32, shape podShape) *workload {
+func createWorkload(t *testing.T, c client.WithWatch, kind *workloadKind, key client.ObjectKey, replicas int32, shape podShape) *workload {
 	t.Helper()
-	d := builders.Deployment(key.Namespace, key.Name, replicas)
-	d.Spec.Template.Spec = shape.spec()
-	require.NoError(t, c.Create(t.Context(), d))
-	w := &workload{client: c, key: key}
-	w.record(d)
-	watch, err := c.Watch(t.Context(), &appsv1.DeploymentList{}, client.InNamespace(key.Namespace), client.MatchingFields{metav1.ObjectNameField: key.Name})
+	w := &workload{client: c, kind: kind, key: key}
+	labels := map[string]string{podmodel.ServiceLabel: w.service()}
+	object := kind.build(key, replicas, corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: labels}, Spec: shape.spec()})
+	require.NoError(t, c.Create(t.Context(), object))
+	w.record(object)
+	watch, err := c.Watch(t.Context(), kind.list.DeepCopyObject().(client.ObjectList),
+		client.InNamespace(key.Namespace), client.MatchingFields{metav1.ObjectNameField: key.Name})
 	require.NoError(t, err)
 	go func() {
 		for event := range watch.ResultChan() {
-			if d, ok := event.Object.(*appsv1.Deployment); ok {
-				w.record(d)
+			if object, ok := event.Object.(client.Object); ok {
+				w.record(object)
 			}
 		}
 		w.mu.Lock()
@@ -58,13 +59,15 @@ func createWorkload(t *testing.T, c client.WithWatch, key client.ObjectKey, repl
 	return w
 }
 
-func (w *workload) record(d *appsv1.Deployment) {
+func (w *workload) service() string { return w.kind.service(w.key.Name) }
+
+func (w *workload) record(object client.Object) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if w.latest == nil || *w.latest.Spec.Replicas != *d.Spec.Replicas {
-		w.changes = append(w.changes, change{at: time.Now(), replicas: *d.Spec.Replicas})
+	if replicas := w.kind.view(object).replicas; w.latest == nil || w.kind.view(w.latest).replicas != replicas {
+		w.changes = append(w.changes, change{at: time.Now(), replicas: replicas})
 	}
-	w.latest = d
+	w.latest = object
 }
 
 func (w *workload) recorded() ([]change, error) {
@@ -73,56 +76,58 @@ func (w *workload) recorded() ([]change, error) {
 	return slices.Clone(w.changes), w.watchErr
 }
 
-func (w *workload) current() *appsv1.Deployment {
+func (w *workload) current() client.Object {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.latest
 }
 
 func (w *workload) reference() autoscalingv2.CrossVersionObjectReference {
-	return autoscalingv2.CrossVersionObjectReference{APIVersion: "apps/v1", Kind: "Deployment", Name: w.key.Name}
+	return autoscalingv2.CrossVersionObjectReference{APIVersion: "apps/v1", Kind: w.kind.name, Name: w.key.Name}
 }
 
-func (w *workload) readyPods() int32 { return w.current().Status.ReadyReplicas }
+func (w *workload) readyPods() int32 { return w.kind.view(w.current()).ready }
 
-// edit is a change that goes out with a new image.
-type edit func(*appsv1.DeploymentSpec)
+// edit is a change that goes out with a new image. The template is that of the object.
+type edit func(client.Object, *corev1.PodTemplateSpec)
 
 // update starts a rollout and returns a function that reports whether it is complete.
 func (w *workload) update(t *testing.T, edits ...edit) (complete func() bool) {
 	t.Helper()
 	before := w.current()
-	d := before.DeepCopy()
-	d.Spec.Template.Spec.Containers[0].Image = "app:" + strconv.FormatInt(d.Generation, 10)
+	object := before.DeepCopyObject().(client.Object)
+	template := w.kind.view(object).template
+	template.Spec.Containers[0].Image = "app:" + strconv.FormatInt(object.GetGeneration(), 10)
 	for _, edit := range edits {
-		edit(&d.Spec)
+		edit(object, template)
 	}
-	require.NoError(t, w.client.Patch(t.Context(), d, client.MergeFrom(before)))
+	require.NoError(t, w.client.Patch(t.Context(), object, client.MergeFrom(before)))
 	return func() bool {
-		now := w.current()
-		return now.Status.ObservedGeneration >= d.Generation &&
-			now.Status.UpdatedReplicas == now.Status.Replicas && now.Status.AvailableReplicas == now.Status.Replicas
+		now := w.kind.view(w.current())
+		return now.observedGeneration >= object.GetGeneration() && now.rolledOut
 	}
 }
 
 func requestCPU(cores string) edit {
-	return func(s *appsv1.DeploymentSpec) {
-		s.Template.Spec.Containers[0].Resources.Requests[corev1.ResourceCPU] = resource.MustParse(cores)
+	return func(_ client.Object, template *corev1.PodTemplateSpec) {
+		template.Spec.Containers[0].Resources.Requests[corev1.ResourceCPU] = resource.MustParse(cores)
 	}
 }
 
 func withFault(fault podmodel.Fault) edit {
-	return func(s *appsv1.DeploymentSpec) {
-		metav1.SetMetaDataAnnotation(&s.Template.ObjectMeta, podmodel.FaultAnnotation, string(fault))
+	return func(_ client.Object, template *corev1.PodTemplateSpec) {
+		metav1.SetMetaDataAnnotation(&template.ObjectMeta, podmodel.FaultAnnotation, string(fault))
 	}
 }
 
-func oneAtATime(s *appsv1.DeploymentSpec) {
+func oneAtATime(d client.Object, _ *corev1.PodTemplateSpec) {
+	s := &d.(*appsv1.Deployment).Spec
 	s.Strategy.RollingUpdate = &appsv1.RollingUpdateDeployment{MaxSurge: new(intstr.FromInt32(1)), MaxUnavailable: new(intstr.FromInt32(0))}
 }
 
 // keepOldPods starts a full set of new pods, which do not become available before the test ends.
-func keepOldPods(s *appsv1.DeploymentSpec) {
+func keepOldPods(d client.Object, _ *corev1.PodTemplateSpec) {
+	s := &d.(*appsv1.Deployment).Spec
 	s.Strategy.RollingUpdate = &appsv1.RollingUpdateDeployment{MaxSurge: new(intstr.FromString("100%")), MaxUnavailable: new(intstr.FromInt32(0))}
 	s.MinReadySeconds, s.ProgressDeadlineSeconds = 1800, new(int32(3600))
 }
