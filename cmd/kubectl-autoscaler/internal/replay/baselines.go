@@ -13,8 +13,9 @@ import (
 
 // baseline is another autoscaler that the AutoScaler is compared with.
 type baseline struct {
-	name       string
-	autoscaler simulate.Autoscaler
+	// name identifies it in CSV and JSON, and label in the reports for people.
+	name, label string
+	autoscaler  simulate.Autoscaler
 }
 
 // The values of --compare that are not file names.
@@ -28,6 +29,7 @@ func (o *options) baselines(ctx context.Context, s *input) ([]baseline, error) {
 		if err != nil {
 			return nil, fmt.Errorf("--compare %s: %w", with, err)
 		}
+		r.label = label(r, with, s.autoscaler.Name, taken[r.name])
 		for taken[r.name] {
 			r.name += " (" + cli.Escape(with) + ")"
 		}
@@ -35,6 +37,23 @@ func (o *options) baselines(ctx context.Context, s *input) ([]baseline, error) {
 		all = append(all, r)
 	}
 	return all, nil
+}
+
+// label says what a baseline is. One whose name is taken is called after its file.
+func label(b baseline, with, subject string, isNameTaken bool) string {
+	kind := kindAutoScaler
+	if _, isHPA := b.autoscaler.(*simulate.Kubernetes); isHPA {
+		kind = "HPA"
+	}
+	switch {
+	case with == forecast:
+		return subject + " with forecast"
+	case with == defaultHPA:
+		return defaultHPA
+	case isNameTaken:
+		return kind + " in " + cli.Escape(with)
+	}
+	return kind + " " + b.name
 }
 
 func metricNames(a *v1alpha1.AutoScaler) []string {
@@ -50,7 +69,7 @@ func (o *options) baseline(ctx context.Context, s *input, with string) (baseline
 	case defaultHPA:
 		return s.equivalentHPA()
 	case forecast:
-		return baseline{forecast, simulate.NewPolicy(s.autoscaler, s.profiles, inOrder(len(s.profiles))).Forecast(o.readyAfter)}, nil
+		return baseline{name: forecast, autoscaler: simulate.NewPolicy(s.autoscaler, s.profiles, inOrder(len(s.profiles))).Forecast(o.readyAfter)}, nil
 	}
 	return o.baselineFromFile(ctx, s, with)
 }
@@ -94,5 +113,5 @@ func (o *options) baselineFromFile(ctx context.Context, s *input, with string) (
 	if a.ForecastMode() == v1alpha1.ForecastScale {
 		policy.Forecast(o.readyAfter)
 	}
-	return baseline{a.Name, policy}, nil
+	return baseline{name: a.Name, autoscaler: policy}, nil
 }

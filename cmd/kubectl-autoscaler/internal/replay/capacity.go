@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history"
 	"example.com/platform/autoscale-operator/scaling/simulate"
 	"example.com/platform/autoscale-operator/scaling/spec"
 )
@@ -43,6 +44,10 @@ func (s *input) parseCapacities(given []string) ([]simulate.Capacity, error) {
 		}
 		if i < 0 {
 			return nil, fmt.Errorf("--capacity %s: write METRIC=LOAD, with the name of one of the AutoScaler's metrics", text)
+		}
+		load, isPercent := strings.CutSuffix(load, "%")
+		if isPercent && !history.UsageOf(&s.autoscaler.Spec.Metrics[i], s.profiles[i]).IsRelative {
+			return nil, fmt.Errorf("--capacity %s: the metric's target is not a percentage of a request; write a load in the target's unit, such as 120 or 500m", text)
 		}
 		if capacities[i].PerReplica, err = v1alpha1.ParsePositiveDecimal(load); err != nil {
 			return nil, fmt.Errorf("--capacity %s: %w", text, err)

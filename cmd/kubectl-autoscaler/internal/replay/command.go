@@ -115,7 +115,7 @@ func Command(streams cli.Streams, platform *Platform) *cobra.Command {
 	flags.DurationVar(&o.readyAfter, "ready-after", 30*time.Second, "Time that a new pod takes to become ready.")
 	flags.Int32Var(&o.replicas, "replicas", 0, "Initial replica count. Defaults to minReplicas, or 1 if that is 0.")
 	flags.StringArrayVar(&o.compare, "compare", nil, "What to compare with: hpa (an HPA with the same bounds and targets), forecast (the same AutoScaler with a forecast), or a file that contains an HPA or another AutoScaler. Can be repeated.")
-	flags.StringArrayVar(&o.capacity, "capacity", nil, "Load that one replica can handle. Defaults to the target plus 10% or toleranceUp, whichever is larger. With several metrics, pass METRIC=LOAD for each.")
+	flags.StringArrayVar(&o.capacity, "capacity", nil, "Load that one replica can handle, such as 120, or 80% of its request for a utilization. Defaults to the target plus 10% or toleranceUp, whichever is larger. With several metrics, pass METRIC=LOAD for each.")
 	flags.Var(&o.fail, "fail", "Percentage of queries that fail, for example 5%. The same queries fail for every autoscaler and in every run.")
 	flags.Var(&o.late, "late", "Percentage of queries that return the previous value again, as happens when a scrape is late.")
 	flags.StringVarP(&o.output, "output", "o", "table", "Output format: table (verdict, changes and summary), verdict (one sentence), chart (for a terminal), csv or json (every decision), html, svg or png.")
@@ -183,9 +183,12 @@ func (o *options) simulate(ctx context.Context, in *input, baselines []baseline,
 	opts.WithForecast = 1 + slices.Index(o.compare, forecast)
 	opts.Missing = cli.NewColor(o.streams.Out).Red("×")
 	opts.Interval = max(time.Second, min(opts.Interval, load.Step()))
+	if opts.WithForecast > 0 {
+		opts.Autoscalers[0] += " without forecast"
+	}
 	for _, r := range baselines {
 		autoscalers = append(autoscalers, r.autoscaler)
-		opts.Autoscalers = append(opts.Autoscalers, r.name)
+		opts.Autoscalers, opts.Keys = append(opts.Autoscalers, r.label), append(opts.Keys, r.name)
 		opts.Interval = min(opts.Interval, r.autoscaler.Interval())
 	}
 	// An autoscaler that cannot scale to zero would take a count of 0 for a stopped workload, and leave it there.

@@ -146,7 +146,7 @@ func newHPABaseline(name string, given *autoscalingv2.HorizontalPodAutoscalerSpe
 	if given.MinReplicas != nil {
 		low = *given.MinReplicas
 	}
-	return baseline{name, simulate.NewKubernetes(algorithm, low, given.MaxReplicas, indexes)}, nil
+	return baseline{name: name, autoscaler: simulate.NewKubernetes(algorithm, low, given.MaxReplicas, indexes)}, nil
 }
 
 // wantedMetric is a metric of a baseline, for which the recording must have the load.

@@ -115,7 +115,7 @@ func choose(all []*manifest.Document, name, where string) (*manifest.Document, e
 func (s *input) reportOptions() *report.Options {
 	a := s.autoscaler
 	opts := &report.Options{
-		Title: fmt.Sprintf("Replay of AutoScaler %s", a.Name), Autoscalers: []string{a.Name}, Interval: spec.PollInterval(a),
+		Title: fmt.Sprintf("Replay of AutoScaler %s", a.Name), Autoscalers: []string{a.Name}, Keys: []string{a.Name}, Interval: spec.PollInterval(a),
 	}
 	for i := range a.Spec.Metrics {
 		opts.Metrics = append(opts.Metrics, report.Metric{Name: a.Spec.Metrics[i].Name, Capacity: s.capacities[i]})

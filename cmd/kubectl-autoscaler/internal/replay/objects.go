@@ -28,7 +28,7 @@ const handoverHint = "to replay an HPA or a ScaledObject, first draft its AutoSc
 // objects are the input documents. They are decoded only when used.
 type objects struct {
 	autoscalers, hpas, workloads []*manifest.Document
-	profiles                       map[string]*manifest.Document
+	profiles                     map[string]*manifest.Document
 }
 
 func (o *options) readObjects(ctx context.Context, files []string) (objects, error) {

@@ -64,6 +64,35 @@ func TestCompareForecast(t *testing.T) {
 	})
 }
 
+func TestLabels(t *testing.T) {
+	manifest, err := os.ReadFile("testdata/hpa.yaml")
+	require.NoError(t, err)
+	namesake := file(t, "hpa.yaml", strings.Replace(string(manifest), "with-behavior", "order-service", 1))
+	args := []string{"-f", "testdata/order-service.yaml", "--load", "testdata/spike.json", "--compare", namesake, "--compare", "forecast"}
+	t.Run("say what each column is", func(t *testing.T) {
+		assert.Regexp(t, `SUMMARY +order-service without forecast +HPA in .*hpa.yaml +order-service with forecast`, succeed(t, args...))
+	})
+	t.Run("do not change the names for scripts", func(t *testing.T) {
+		var names []string
+		for _, poll := range decisions(t, args...).Polls[:3] {
+			names = append(names, poll.Autoscaler)
+		}
+		assert.Equal(t, []string{"order-service", "order-service (" + namesake + ")", "forecast"}, names)
+	})
+}
+
+func TestCapacityInPercent(t *testing.T) {
+	t.Run("is a share of the request for a utilization", func(t *testing.T) {
+		args := []string{"-f", withMetric(t, cpuSource), "--load", "testdata/spike.json", "--capacity"}
+		assert.Equal(t, succeed(t, append(args, "80")...), succeed(t, append(args, "80%")...))
+	})
+	t.Run("is rejected for another metric", func(t *testing.T) {
+		_, message, code := run(t, "", "-f", "testdata/order-service.yaml", "--load", "testdata/spike.json", "--capacity", "80%")
+		assert.Equal(t, cli.ExitError, code)
+		assert.Contains(t, message, "write a load in the target's unit")
+	})
+}
+
 func TestManual(t *testing.T) {
 	t.Run("quotes the output of its example", func(t *testing.T) {
 		page, err := os.ReadFile(checkout + "docs/replay.md")

@@ -43,7 +43,7 @@ func (c *csvWriter) Step(s *simulate.Step) error {
 	if s.Known {
 		needed = count(s.Needed)
 	}
-	c.record = append(c.record[:0], timestamp(s.At), c.opts.Autoscalers[s.Of], formatFloat(s.For.Seconds()),
+	c.record = append(c.record[:0], timestamp(s.At), c.opts.Keys[s.Of], formatFloat(s.For.Seconds()),
 		count(s.Before), count(s.Replicas), count(s.Ready), recommended(s), count(s.Desired), needed,
 		formatFloat(s.Under.Seconds()), formatFloat(s.Unknown.Seconds()), count(s.Min), count(s.Max), s.Rule, strings.Join(s.Schedules, " "))
 	for i := range s.Load {
@@ -128,7 +128,7 @@ func (d *jsonWriter) Moment(*simulate.Moment) {}
 // Step writes a step of the document.
 func (d *jsonWriter) Step(s *simulate.Step) error {
 	p := jsonStep{
-		Autoscaler: d.opts.Autoscalers[s.Of], Time: s.At.UTC(), Seconds: s.For.Seconds(),
+		Autoscaler: d.opts.Keys[s.Of], Time: s.At.UTC(), Seconds: s.For.Seconds(),
 		Before: s.Before, Replicas: s.Replicas, Ready: s.Ready, Desired: s.Desired,
 		Under: s.Under.Seconds(), Unknown: s.Unknown.Seconds(),
 		Min: s.Min, Max: s.Max, Rule: s.Rule, Schedules: s.Schedules, Load: make(map[string]*float64, len(s.Load)),
@@ -204,7 +204,7 @@ func (d *jsonWriter) Close(summaries []simulate.Summary) error {
 	for i := range summaries {
 		s := &summaries[i]
 		totals[i] = jsonSummary{
-			Autoscaler: d.opts.Autoscalers[i], PlayedSeconds: s.Played.Seconds(), ReplicaHours: s.ReplicaHours(),
+			Autoscaler: d.opts.Keys[i], PlayedSeconds: s.Played.Seconds(), ReplicaHours: s.ReplicaHours(),
 			NeededHours: s.NeededSeconds / hour, ExcessHours: s.ExcessSeconds / hour, MissingHours: s.MissingSeconds / hour,
 			Mean: s.Mean(), Lowest: s.Lowest, Highest: s.Highest, UnderSeconds: s.Under.Seconds(), UnknownSeconds: s.Unknown.Seconds(),
 			Ups: s.Ups, Downs: s.Downs, Flaps: s.Flaps, LimitedBySeconds: map[string]float64{},

@@ -19,8 +19,8 @@ type Metric struct {
 // Options describe the simulation to a Writer.
 type Options struct {
 	Title string
-	// Autoscalers are the names of the compared autoscalers.
-	Autoscalers []string
+	// Autoscalers describe the compared autoscalers to people, and Keys identify them in CSV and JSON.
+	Autoscalers, Keys []string
 	// WithForecast is the index of the autoscaler that is the first one plus a forecast, or 0 if there is none.
 	WithForecast int
 	// Metrics belong to the first autoscaler.

@@ -35,28 +35,60 @@ func (v *verdictWriter) Close(summaries []simulate.Summary) error {
 // verdict sums up a replay in one sentence. Its subject is the first autoscaler, with its forecast if that
 // was replayed too.
 func verdict(opts *Options, summaries []simulate.Summary) string {
-	subject, ours := opts.Autoscalers[0], &summaries[opts.WithForecast]
-	if opts.WithForecast > 0 {
-		subject += " with a forecast"
-	}
-	var clauses []string
+	ours, hasLoad := &summaries[opts.WithForecast], len(opts.Metrics) > 0
+	var others []alternative
 	for i, name := range opts.Autoscalers {
-		if i == opts.WithForecast {
-			continue
+		if i != opts.WithForecast {
+			others = append(others, alternative{name, &summaries[i]})
 		}
-		if i == 0 {
-			name = "without one"
-		}
-		clauses = append(clauses, compare(ours, &summaries[i], name, len(opts.Metrics) > 0))
 	}
-	if len(clauses) == 0 {
-		clauses = []string{describeAlone(ours, len(opts.Metrics) > 0)}
+	sentence := opts.Autoscalers[opts.WithForecast] + " "
+	switch {
+	case len(others) == 1:
+		sentence += compare(ours, others[0], hasLoad)
+	case len(others) > 1 && hasLoad:
+		// The figures of several alternatives do not fit in a sentence. The summary has them.
+		sentence += describeAlone(ours, hasLoad) + ", so it " + rateAll(ours, others)
+	default:
+		sentence += describeAlone(ours, hasLoad)
 	}
-	sentence := subject + " " + strings.Join(clauses, " and ")
 	if ours.Unknown > 0 {
 		sentence += "; the load was unknown for " + share(ours.Unknown, ours.Played)
 	}
 	return sentence + "."
+}
+
+// alternative is an autoscaler that the subject of the verdict is compared with.
+type alternative struct {
+	name    string
+	summary *simulate.Summary
+}
+
+// rateAll names the alternatives with the same rating together.
+func rateAll(ours *simulate.Summary, others []alternative) string {
+	var ratings []string
+	names := map[string][]string{}
+	for _, other := range others {
+		r := rating(costAndRisk(ours, other.summary))
+		if names[r] == nil {
+			ratings = append(ratings, r)
+		}
+		names[r] = append(names[r], other.name)
+	}
+	clauses := make([]string, len(ratings))
+	for i, r := range ratings {
+		clauses[i] = r + " " + joinList(names[r], " and ")
+	}
+	return joinList(clauses, ", and ")
+}
+
+// joinList separates items by commas, except for the last one.
+func joinList(items []string, beforeLast string) string {
+	last := len(items) - 1
+	if last == 0 {
+		return items[0]
+	}
+	return strings.Join(items[:last], ", ") + beforeLast + items[last]
 }
 
 func describeAlone(s *simulate.Summary, hasLoad bool) string {
@@ -67,24 +99,34 @@ func describeAlone(s *simulate.Summary, hasLoad bool) string {
 	return text
 }
 
-// negligibleCost is the relative difference in replica-hours that makes neither autoscaler the better one.
-const negligibleCost = 0.005
+// These are relative differences in replica-hours.
+const (
+	// negligibleCost makes neither autoscaler the better one.
+	negligibleCost = 0.005
+	// sameCost is too small to print.
+	sameCost = 0.0001
+)
 
 // compare rates one autoscaler against another by cost and shortage, and gives both figures.
-func compare(ours, theirs *simulate.Summary, name string, hasLoad bool) string {
-	cost := cmp.Compare(ours.ReplicaSeconds, theirs.ReplicaSeconds)
-	if math.Abs(ours.ReplicaSeconds-theirs.ReplicaSeconds) <= negligibleCost*theirs.ReplicaSeconds {
-		cost = 0
-	}
-	risk := cmp.Compare(ours.Under, theirs.Under)
-	if human.Duration(ours.Under) == human.Duration(theirs.Under) {
-		risk = 0
-	}
+func compare(ours *simulate.Summary, other alternative, hasLoad bool) string {
+	theirs := other.summary
 	if !hasLoad {
 		// Without a load, fewer replicas are not known to be better.
-		return fmt.Sprintf("used %s compared with %s", compareCost(ours, theirs), name)
+		return fmt.Sprintf("used %s compared with %s", compareCost(ours, theirs), other.name)
 	}
-	return fmt.Sprintf("%s %s (%s, %s)", rating(cost, risk), name, compareCost(ours, theirs), compareShortage(ours, theirs, risk))
+	cost, risk := costAndRisk(ours, theirs)
+	return fmt.Sprintf("%s %s (%s, %s)", rating(cost, risk), other.name, compareCost(ours, theirs), compareShortage(ours, theirs, risk))
+}
+
+// costAndRisk compares the replica-hours and the time short of capacity, ignoring negligible differences.
+func costAndRisk(ours, theirs *simulate.Summary) (cost, risk int) {
+	if math.Abs(ours.ReplicaSeconds-theirs.ReplicaSeconds) > negligibleCost*theirs.ReplicaSeconds {
+		cost = cmp.Compare(ours.ReplicaSeconds, theirs.ReplicaSeconds)
+	}
+	if human.Duration(ours.Under) != human.Duration(theirs.Under) {
+		risk = cmp.Compare(ours.Under, theirs.Under)
+	}
+	return cost, risk
 }
 
 // rating takes -1, 0 or 1 for a cost and a risk that are lower, the same or higher.
@@ -104,7 +146,7 @@ func rating(cost, risk int) string {
 
 func compareCost(ours, theirs *simulate.Summary) string {
 	switch difference := ours.ReplicaSeconds - theirs.ReplicaSeconds; {
-	case difference == 0:
+	case math.Abs(difference) <= sameCost*theirs.ReplicaSeconds:
 		return "the same replica-hours"
 	case theirs.ReplicaSeconds == 0:
 		return fmt.Sprintf("%.1f replica-hours instead of none", ours.ReplicaHours())

@@ -21,7 +21,7 @@ func TestVerdict(t *testing.T) {
 		"web did worse than hpa (2.0 replica-hours instead of none, neither short of capacity).":                     {used(2, 0), used(0, 0)},
 		"web was safer but more expensive than hpa (5% more replica-hours, short of capacity for 1m instead of 2h).": {used(105, time.Minute), used(100, 2*time.Hour)},
 		"web was cheaper but riskier than hpa (5% fewer replica-hours, short of capacity for 2h instead of 1m).":     {used(95, 2*time.Hour), used(100, time.Minute)},
-		"web did about as well as hpa (the same replica-hours, neither short of capacity).":                          {used(100, 0), used(100, 0)},
+		"web did about as well as hpa (the same replica-hours, neither short of capacity).":                          {used(100.001, 0), used(100, 0)},
 	} {
 		opts := about()
 		opts.Autoscalers = []string{"web", "hpa"}[:len(summaries)]
@@ -30,10 +30,10 @@ func TestVerdict(t *testing.T) {
 
 	t.Run("is about the run with a forecast if there is one", func(t *testing.T) {
 		opts := about()
-		opts.Autoscalers, opts.WithForecast = []string{"web", "hpa", "forecast"}, 2
-		assert.Equal(t, "web with a forecast did better than without one (the same replica-hours, short of capacity for 1m instead of 9m) "+
-			"and did better than hpa (50% fewer replica-hours, both short of capacity for 1m).",
-			verdict(opts, []simulate.Summary{used(100, 9*time.Minute), used(200, time.Minute), used(100, time.Minute)}))
+		opts.Autoscalers, opts.WithForecast = []string{"plain", "hpa", "ours", "lean"}, 2
+		assert.Equal(t, "ours used 100.0 replica-hours in 24h and was short of capacity for 1m, "+
+			"so it did better than plain and hpa, and was safer but more expensive than lean.",
+			verdict(opts, []simulate.Summary{used(100, 9*time.Minute), used(200, time.Minute), used(100, time.Minute), used(50, time.Hour)}))
 	})
 	t.Run("does not take an unknown load for one that was served", func(t *testing.T) {
 		blind := used(48, 0)

@@ -23,6 +23,12 @@ func TestPageInABrowser(t *testing.T) {
 		}
 	})
 
+	t.Run("shows every column in a small desktop window", func(t *testing.T) {
+		hidden := browser.Evaluate[[]int](t, written(t, fleetOf(1)), browser.Window{Width: 1024, Height: 768}, `
+			return Array.from(document.querySelectorAll("table"), table => table.parentElement.scrollWidth - table.parentElement.clientWidth);`)
+		assert.Equal(t, []int{0, 0}, hidden)
+	})
+
 	t.Run("filters 200 workloads and opens one", func(t *testing.T) {
 		type seen struct {
 			All, Skipped, Found int

@@ -8,12 +8,12 @@ import (
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/recommend/result"
 )
 
-// costChart plots every candidate's cost against its shortage on the training days. It zooms in on the
+// costChart plots every candidate's cost against its shortage on the earlier days. It zooms in on the
 // options, because the worst candidates are short for days.
 func costChart(candidates []result.Candidate, options []option) *chart.Scatter {
 	const minShortMinutes, shortageZoom, costZoom = 30, 3, 1.25
 	scatter := &chart.Scatter{
-		Width: 380, Height: 310, XLabel: "Minutes short of capacity", YLabel: "Replica-hours",
+		Width: 380, Height: 310, XLabel: "Minutes short of capacity in that period", YLabel: "Replica-hours",
 		Max: chart.Point{X: minShortMinutes},
 	}
 	ofHPA := chart.Group{Name: "Other HPA settings", Color: chart.Gray}

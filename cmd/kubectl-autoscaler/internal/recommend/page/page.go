@@ -41,7 +41,7 @@ func Write(w io.Writer, fleet *result.Fleet) error {
 	out := bufio.NewWriter(w)
 	view := fleetView{
 		Fleet: fleet, StyleSheet: chart.StyleSheet(),
-		Verdict: verdict(&fleet.Total), Totals: totalRows(fleet), Outcomes: countOutcomes(fleet.Workloads),
+		Verdict: verdict(&fleet.Total, shortageOf(fleet)), Totals: totalRows(fleet), Outcomes: countOutcomes(fleet.Workloads),
 	}
 	if err := templates.ExecuteTemplate(out, "head", view); err != nil {
 		return err

@@ -22,7 +22,7 @@ var monday = time.Date(2026, 11, 16, 0, 0, 0, 0, time.UTC)
 // replayed returns an HPA for which other settings, and an AutoScaler even more so, are better.
 func replayed(name string, random *rand.Rand) result.Workload {
 	option := func(outcome result.Outcome, target string, replicas, shortMinutes float64) *result.Option {
-		figures := result.Figures{ReplicaHours: 168 * replicas, Replicas: replicas, Cores: replicas / 2, ShortMinutes: shortMinutes}
+		figures := result.Figures{ReplicaHours: 168 * replicas, Replicas: replicas, Cores: replicas / 2, ShortMinutes: shortMinutes, ShortMinutesPerDay: shortMinutes / 7}
 		return &result.Option{
 			Outcome: outcome, Test: figures, Training: figures, Manifest: "password: hunter2",
 			Settings: result.Settings{Targets: []result.Target{{Metric: "cpu", Value: target}}, MinReplicas: 2, ScaleDownWindowSeconds: 300},
@@ -97,7 +97,7 @@ func (fullDisk) Write([]byte) (int, error) { return 0, errFull }
 func TestWrite(t *testing.T) {
 	t.Run("has the total, and both charts of each replayed workload", func(t *testing.T) {
 		page := written(t, fleetOf(10))
-		assert.Contains(t, page, "Across 9 replayed workloads, the recommended settings save 9.0 cores (12%), and are short of capacity for 5h24m in total instead of 6h.")
+		assert.Contains(t, page, "Across 9 replayed workloads, the recommended settings save 9.0 cores (12%), with 46.3 minutes of shortage a day instead of 51.4.")
 		assert.Equal(t, 2*9, strings.Count(page, "<svg"))
 		assert.Contains(t, page, "The metric comes from an adapter")
 		assert.Less(t, len(page), 9*60_000, "the size limits how large a fleet can be")
@@ -119,10 +119,10 @@ func TestWrite(t *testing.T) {
 		assert.NotContains(t, page, "NaN")
 		assert.NotContains(t, page, "Inf")
 	})
-	t.Run("marks settings that the test days did not confirm", func(t *testing.T) {
+	t.Run("marks settings that the later days did not confirm", func(t *testing.T) {
 		fleet := fleetOf(1)
 		fleet.Workloads[0].Replay.Recommended.Outcome = result.Unconfirmed
-		assert.Contains(t, written(t, fleet), "not confirmed on the test days")
+		assert.Contains(t, written(t, fleet), "not confirmed on the later days")
 	})
 	t.Run("returns the writer's error", func(t *testing.T) {
 		assert.ErrorIs(t, Write(fullDisk{}, &result.Fleet{}), errFull)
@@ -134,14 +134,14 @@ func TestVerdict(t *testing.T) {
 	for want, total := range map[string]result.Total{
 		"No workload could be replayed.":                                    {},
 		"The search found no better settings for the 2 replayed workloads.": {Replayed: 2, Current: today, Recommended: today},
-		"Across 1 replayed workload, the recommended settings cost an additional 0.50 cores (10%), and are short of capacity for 5m in total instead of 1h30m.": {
+		"Across 1 replayed workload, the recommended settings cost an additional 0.50 cores (10%), with 0.5 minutes of shortage a day instead of 2.0.": {
 			Replayed: 1, Current: today, Recommended: result.Sum{Replicas: 11, Cores: 5.5, ShortMinutes: 5},
 		},
-		"Across 1 replayed workload, the recommended settings save 2.0 replicas (20%), and are short of capacity for 0s in total instead of 30s.": {
+		"Across 1 replayed workload, the recommended settings save 2.0 replicas (20%), with 0.5 minutes of shortage a day instead of 2.0.": {
 			Replayed: 1, Current: result.Sum{Replicas: 10, ShortMinutes: 0.5}, Recommended: result.Sum{Replicas: 8},
 		},
 	} {
-		assert.Equal(t, want, verdict(&total))
+		assert.Equal(t, want, verdict(&total, dailyShortage{today: 2, recommended: 0.5}))
 	}
 }
 

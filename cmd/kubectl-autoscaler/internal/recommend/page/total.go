@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"time"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/human"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/recommend/result"
@@ -12,7 +11,7 @@ import (
 
 // The names of the options, in all tables and charts.
 const (
-	currentName     = "Current settings"
+	currentName     = "Today's settings"
 	recommendedName = "Recommended settings"
 	autoScalerName  = "With an AutoScaler"
 )
@@ -25,21 +24,37 @@ func totalRows(fleet *result.Fleet) []totalRow {
 	if total.Replayed == 0 {
 		return nil
 	}
-	row := func(name string, sum result.Sum) totalRow {
+	row := func(name string, sum result.Sum, shortMinutes float64) totalRow {
 		return totalRow{
 			Name: name, Cores: formatCores(sum.Cores), Replicas: fmt.Sprintf("%.1f", sum.Replicas),
-			Short: formatMinutes(sum.ShortMinutes), Saving: savingOf(total.Current, sum).String(),
+			Short: formatShortage(shortMinutes), Saving: savingOf(total.Current, sum).String(),
 		}
 	}
-	rows := []totalRow{row(currentName, total.Current), row(recommendedName, total.Recommended)}
+	short := shortageOf(fleet)
+	rows := []totalRow{row(currentName, total.Current, short.today), row(recommendedName, total.Recommended, short.recommended)}
 	if slices.ContainsFunc(fleet.Workloads, func(w result.Workload) bool { return w.Replay != nil && w.Replay.AutoScaler != nil }) {
-		rows = append(rows, row("With AutoScalers where they do better", total.WithAutoScalers))
+		rows = append(rows, row("With AutoScalers where they do better", total.WithAutoScalers, short.withAutoScalers))
 	}
 	return rows
 }
 
+// dailyShortage is the sum of all workloads' minutes short of capacity per day. Their histories may differ in length.
+type dailyShortage struct{ today, recommended, withAutoScalers float64 }
+
+func shortageOf(fleet *result.Fleet) dailyShortage {
+	var sum dailyShortage
+	for _, w := range fleet.Workloads {
+		if r := w.Replay; r != nil {
+			sum.today += r.Current.Test.ShortMinutesPerDay
+			sum.recommended += r.Best().Test.ShortMinutesPerDay
+			sum.withAutoScalers += r.BestOverall().Test.ShortMinutesPerDay
+		}
+	}
+	return sum
+}
+
 // verdict sums up the fleet in one sentence.
-func verdict(total *result.Total) string {
+func verdict(total *result.Total, short dailyShortage) string {
 	if total.Replayed == 0 {
 		return "No workload could be replayed."
 	}
@@ -55,8 +70,8 @@ func verdict(total *result.Total) string {
 		s.amount = -s.amount
 		cost = "cost an additional " + s.String()
 	}
-	return fmt.Sprintf("Across %s, the recommended settings %s, and are short of capacity for %s in total instead of %s.",
-		workloads, cost, formatMinutes(total.Recommended.ShortMinutes), formatMinutes(total.Current.ShortMinutes))
+	return fmt.Sprintf("Across %s, the recommended settings %s, with %s minutes of shortage a day instead of %s.",
+		workloads, cost, formatShortage(short.recommended), formatShortage(short.today))
 }
 
 // saving is how much less than today an option costs. It is negative if the option costs more.
@@ -107,6 +122,4 @@ func formatAmount(v float64) string {
 	return fmt.Sprintf("%.1f", v)
 }
 
-func formatMinutes(minutes float64) string {
-	return human.Duration(time.Duration(minutes * float64(time.Minute)))
-}
+func formatShortage(minutesPerDay float64) string { return fmt.Sprintf("%.1f", minutesPerDay) }

@@ -25,7 +25,7 @@ type workloadView struct {
 	CostChart, DayChart             template.HTML
 }
 
-// optionRow has the settings of an option and its figures on the test days.
+// optionRow has the settings of an option and its figures on the later days.
 type optionRow struct {
 	Name, Color, Note                      string
 	Targets, MinReplicas, Window, Forecast string
@@ -67,10 +67,10 @@ func newWorkloadView(w *result.Workload) (*workloadView, error) {
 	}
 	today, best := r.Current.Test, r.Best().Test
 	view.Saving, view.SavingWithAutoScaler = formatSaving(today, best), none
-	view.Replicas, view.Short = fmt.Sprintf("%.1f", today.Replicas), formatMinutes(today.ShortMinutes)
+	view.Replicas, view.Short = fmt.Sprintf("%.1f", today.Replicas), formatShortage(today.ShortMinutesPerDay)
 	if r.Recommended != nil {
 		view.Replicas += fmt.Sprintf(" → %.1f", best.Replicas)
-		view.Short += " → " + formatMinutes(best.ShortMinutes)
+		view.Short += " → " + formatShortage(best.ShortMinutesPerDay)
 	}
 	if r.AutoScaler != nil {
 		view.SavingWithAutoScaler = formatSaving(today, r.AutoScaler.Test)
@@ -103,13 +103,13 @@ func newOptionRow(o option, today result.Figures) optionRow {
 		Targets: strings.Join(targets, ", "), MinReplicas: fmt.Sprint(settings.MinReplicas), Forecast: "off",
 		Window:   human.Duration(time.Duration(settings.ScaleDownWindowSeconds) * time.Second),
 		Replicas: fmt.Sprintf("%.1f", o.Test.Replicas), Cores: formatCores(o.Test.Cores),
-		Short: formatMinutes(o.Test.ShortMinutes), Saving: formatSaving(today, o.Test),
+		Short: formatShortage(o.Test.ShortMinutesPerDay), Saving: formatSaving(today, o.Test),
 	}
 	if settings.Forecast {
 		row.Forecast = "on"
 	}
 	if o.Outcome == result.Unconfirmed {
-		row.Note = "not confirmed on the test days"
+		row.Note = "not confirmed on the later days"
 	}
 	return row
 }
