@@ -91,6 +91,19 @@ func (h *history) isKnown(row int, capacities []simulate.Capacity) bool {
 	return true
 }
 
+// peaks returns the highest known load of each metric.
+func (h *history) peaks(capacities []simulate.Capacity) []float64 {
+	peaks := make([]float64, len(h.loads))
+	for i, loads := range h.loads {
+		for row := range loads {
+			if load, known := capacities[i].Load(&loads[row]); known {
+				peaks[i] = max(peaks[i], load)
+			}
+		}
+	}
+	return peaks
+}
+
 func (h *history) length() time.Duration { return time.Duration(len(h.loads[0])) * h.step }
 
 func (h *history) periods() (earlier, later Period) {

@@ -32,6 +32,8 @@ type Result struct {
 	Earlier, Later Period
 	// Assumptions[i] belongs to metric i.
 	Assumptions []Assumption
+	// PeakLoads[i] is the highest load of metric i on any day, in the unit of its target.
+	PeakLoads []float64
 	// Today is the outcome of today's settings. If there is an HPA, it is that of the HPA.
 	Today Outcome
 	// AutoScaler is the best AutoScaler.

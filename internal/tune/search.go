@@ -37,6 +37,7 @@ func Search(ctx context.Context, w *Workload, o Options) (*Result, error) {
 		return result, nil
 	}
 	result.Earlier, result.Later = r.history.periods()
+	result.PeakLoads = r.history.peaks(r.space.capacities)
 
 	today, err := r.replay(ctx, r.todayKind(), r.space.today)
 	if err != nil {

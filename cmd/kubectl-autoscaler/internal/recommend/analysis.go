@@ -56,6 +56,7 @@ func (a *analyzer) analyze(ctx context.Context, of *autoscaler) (*result.Replay,
 	}
 	an.noteAssumptions(found)
 	an.noteDoubts(found)
+	an.noteImplausibleInput(found)
 	return an.describe(found)
 }
 

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -50,9 +51,9 @@ func (a *analyzer) readAutoscaler(ctx context.Context, from object) (*autoscaler
 	draft, err := handover.Convert(ctx, from.Unstructured, a.endpoint)
 	switch {
 	case err != nil && from.document != nil:
-		return nil, fmt.Errorf("%s: %w", from.document.Position, err)
+		return nil, fmt.Errorf("%s: %s", from.document.Position, describeConversionError(from, err))
 	case err != nil: // the cluster has accepted the object, so the limitation is ours
-		return nil, skip("It cannot be replayed: %v.", err)
+		return nil, skip("It cannot be replayed: %s.", describeConversionError(from, err))
 	}
 	converted := &autoscaler{object: from, declared: draft.AutoScaler, effective: draft.AutoScaler.DeepCopy(), draft: draft}
 	converted.effective.Namespace = cmp.Or(from.GetNamespace(), metav1.NamespaceDefault)
@@ -67,6 +68,16 @@ func (a *analyzer) readAutoscaler(ctx context.Context, from object) (*autoscaler
 	behavior, err := converted.hpaBehavior()
 	converted.hpa = &tune.HPA{Behavior: behavior}
 	return converted, err
+}
+
+// describeConversionError rewords an error of handover for a user who did not ask for an AutoScaler. An HPA's fields
+// have the same names as an AutoScaler's, but a ScaledObject's do not.
+func describeConversionError(from object, err error) string {
+	const rejected = "the AutoScaler would be rejected: "
+	if from.GetKind() == kindHPA {
+		return strings.ReplaceAll(err.Error(), rejected, "")
+	}
+	return strings.ReplaceAll(err.Error(), rejected, "the replay converts it to an AutoScaler, which is invalid: ")
 }
 
 func (a *autoscaler) hpaBehavior() (behavior *autoscalingv2.HorizontalPodAutoscalerBehavior, err error) {

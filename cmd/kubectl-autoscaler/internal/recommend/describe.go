@@ -38,7 +38,7 @@ func (an *analysis) describe(found *tune.Result) (*result.Replay, error) {
 		}
 	}
 	if r.BestOverall().Settings.Forecast && slices.ContainsFunc(an.metrics, func(m metric) bool { return an.needsProfileForForecast(&m) }) {
-		an.assume("For the forecast, an AutoScaler reads CPU from Prometheus, which needs the chart value metricProfiles.enabled: true.")
+		an.assume("%s", forecastPrerequisite)
 	}
 	r.WorstDay = worstDay(found, r)
 	r.Assumptions, r.Warnings = an.assumptions, an.warnings
@@ -170,20 +170,40 @@ func worstDay(found *tune.Result, r *result.Replay) *result.Day {
 
 // verdict returns the outcome for the existing autoscaler, and the sentences that explain it.
 func verdict(r *result.Replay, maxShortage *time.Duration) (outcome result.Outcome, reason string) {
+	today := &r.Current.Test
 	switch o := r.Recommended; {
 	case o != nil && o.Outcome == result.Change:
-		outcome, reason = result.Change, "The recommended settings need "+compare(&o.Test, &r.Current.Test)+"."
+		outcome, reason = result.Change, "The recommended settings need "+compare(&o.Test, today)+"."
 	case o != nil:
-		outcome, reason = result.Unconfirmed, "Keep your settings. Others were better on the earlier days, but on the later days they needed "+compare(&o.Test, &r.Current.Test)+"."
-	case maxShortage != nil && r.Current.Training.ShortMinutesPerDay > maxShortage.Minutes():
+		outcome, reason = result.Unconfirmed, explainUnconfirmed(&o.Test, today, maxShortage)
+	case exceeds(&r.Current.Training, maxShortage):
 		outcome, reason = result.OverBudget, "No settings stay within --max-shortage. Raise it, or the maximum number of replicas."
+	case exceeds(today, maxShortage):
+		outcome, reason = result.Keep, fmt.Sprintf("No other settings were clearly better on the earlier days, but on the later days yours exceed --max-shortage, with %.1f minutes of shortage a day.", today.ShortMinutesPerDay)
 	default:
-		outcome, reason = result.Keep, "Keep your settings. No others were clearly better."
+		outcome, reason = result.Keep, "Keep your settings. Tuning this autoscaler brings no clear gain."
 	}
 	if o := r.AutoScaler; o != nil && o.Outcome == result.Change {
-		reason += " An AutoScaler needs " + compare(&o.Test, &r.Current.Test) + "."
+		reason += " An AutoScaler in its place would need " + compare(&o.Test, today) + "."
 	}
 	return outcome, reason
+}
+
+// explainUnconfirmed does not advise keeping settings that miss the requested budget.
+func explainUnconfirmed(chosen, today *result.Figures, maxShortage *time.Duration) string {
+	comparison := "were better on the earlier days, but on the later days they needed " + compare(chosen, today) + "."
+	switch {
+	case !exceeds(today, maxShortage):
+		return "Keep your settings. Others " + comparison
+	case exceeds(chosen, maxShortage):
+		return "Neither your settings nor the best others stay within --max-shortage on the later days. The others " + comparison
+	}
+	return "Your settings exceed --max-shortage on the later days. Others " + comparison
+}
+
+// exceeds reports whether figures are over --max-shortage, which may be nil.
+func exceeds(f *result.Figures, maxShortage *time.Duration) bool {
+	return maxShortage != nil && f.ShortMinutesPerDay > maxShortage.Minutes()
 }
 
 func compare(chosen, today *result.Figures) string {

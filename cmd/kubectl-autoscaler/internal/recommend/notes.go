@@ -19,7 +19,14 @@ const (
 	minKnownShare = 0.95
 	// maxLag is how long before the requested end a history may stop without a warning.
 	maxLag = 6 * time.Hour
+	// maxPlausibleShortage is the shortage per day above which the capacity or the load is probably wrong.
+	maxPlausibleShortage = 2 * time.Hour
+	// minPlausiblePeak is the share of one pod's capacity below which a file probably has the wrong unit.
+	minPlausiblePeak = 0.5
 )
+
+// forecastPrerequisite applies only to settings with a forecast.
+const forecastPrerequisite = "For the forecast, an AutoScaler reads CPU from Prometheus, which needs the chart value metricProfiles.enabled: true."
 
 func fleetAssumptions(o tune.Options) []string {
 	budget := "Other settings may be short of capacity for no longer than today's. Pass --max-shortage to set another limit."
@@ -41,13 +48,23 @@ func (an *analysis) noteAssumptions(found *tune.Result) {
 		an.assume("%s", describeCapacity(m, &found.Assumptions[i]))
 		switch isFile := an.source.Prometheus == ""; {
 		case isFile && m.spec.SourceTarget() != nil:
-			an.assume("The load of metric %s is read as %s.", m.spec.Name, history.DescribeLoad(&m.spec))
+			an.assume("The load of metric %s is read as %s.", m.spec.Name, describeLoad(m))
 		case isFile && m.profile == nil:
 			an.assume("MetricProfile %q is not in the files, so the load of metric %s is read as the total of all pods.", m.spec.MetricProfileRef, m.spec.Name)
 		case !isFile && !m.isNative():
 			an.assume("The queries of triggers and MetricProfiles are sent to --prometheus, whichever server they name.")
 		}
 	}
+}
+
+// describeLoad says what a file must contain for a metric.
+func describeLoad(m *metric) string {
+	target := m.spec.SourceTarget()
+	isSharedByPods := m.spec.External != nil || m.spec.Object != nil
+	if target == nil || isSharedByPods && target.Type == v1alpha1.TargetAverageValue {
+		return fmt.Sprintf("the total for all pods, in the same unit as the target of %s per pod", history.TargetOf(&m.spec))
+	}
+	return history.DescribeLoad(&m.spec)
 }
 
 func describeCapacity(m *metric, a *tune.Assumption) string {
@@ -61,9 +78,9 @@ func describeCapacity(m *metric, a *tune.Assumption) string {
 	case a.Basis != tune.BasisTarget:
 		return "A pod can handle as much CPU as it requests. If yours slow down earlier, pass a share such as --capacity 80%."
 	case m.isCPU():
-		return "The CPU request is not known or hardly above the target, so a pod is taken to handle just that target, which is not raised. Pass --capacity if it can handle more."
+		return "The CPU request is not known or hardly above the target, so a pod is taken to handle that target plus the tolerance, and the target is not raised. Pass --capacity if it can handle more."
 	}
-	return "For metrics other than CPU, a pod is taken to handle just today's target, which is not raised. Pass --capacity for a single autoscaler if it can handle more."
+	return "For metrics other than CPU, a pod is taken to handle today's target plus the tolerance, so the target is not raised. Pass --capacity for a single autoscaler if it can handle more."
 }
 
 // noteDoubts warns of whatever makes the result less reliable.
@@ -75,11 +92,11 @@ func (an *analysis) noteDoubts(found *tune.Result) {
 		an.warn("The pods could not be read, so their requests and their startup time may be wrong or unknown: %s.", an.pods.problem)
 	}
 	if c := found.Clipping; c.AtMaxReplicas >= minClipping {
-		an.warn("The history is clipped: today's settings were held at maxReplicas (%d) for %s, so the true load may have been higher. Consider raising the maximum.",
+		an.warn("In the replay, today's settings were held at maxReplicas (%d) for %s. If the workload was too, the history may understate the load. Consider raising the maximum.",
 			an.workload.AutoScaler.Spec.MaxReplicas, human.Duration(c.AtMaxReplicas))
 	}
 	if c := found.Clipping; c.AtLimit >= minClipping {
-		an.warn("The history is clipped: the pods were at their CPU limit for %s, so the true load may have been higher.", human.Duration(c.AtLimit))
+		an.warn("In the replay of today's settings, the pods were at their CPU limit for %s. If the real pods were too, the history may understate the load.", human.Duration(c.AtLimit))
 	}
 	if length := found.Later.To.Sub(found.Earlier.From); found.Known.Seconds() < minKnownShare*length.Seconds() {
 		an.warn("The history has gaps: the load is known for %s out of %s.", formatDays(found.Known), formatDays(length))
@@ -88,6 +105,35 @@ func (an *analysis) noteDoubts(found *tune.Result) {
 		an.warn("The history ends at %s, so it may no longer describe the workload.", formatTime(found.Later.To))
 	}
 	an.noteState(&an.autoscaler.effective.Spec)
+}
+
+// noteImplausibleInput warns if the capacity or the load looks like a mistake, such as a wrong unit.
+func (an *analysis) noteImplausibleInput(found *tune.Result) {
+	for i := range an.metrics {
+		m, peak, capacity := &an.metrics[i], found.PeakLoads[i], found.Assumptions[i].Capacity
+		if m.given != nil && capacity < found.Today.Settings.Targets[i] {
+			an.warn("--capacity %s is below the target of metric %s, so a pod at its target counts as overloaded. %s", m.given.text, m.spec.Name, capacityHint(m))
+		}
+		// The built-in queries have the right unit, so a low load from Prometheus is just an idle workload.
+		if an.source.Prometheus == "" && peak < minPlausiblePeak*capacity {
+			an.warn("The load of metric %s peaks at %s, although a single pod can handle %s. Check its unit: the file must have %s.",
+				m.spec.Name, formatRounded(peak), formatRounded(capacity), describeLoad(m))
+		}
+	}
+	if shortage := found.Today.Later.ShortagePerDay(); shortage > maxPlausibleShortage {
+		an.warn("In the replay, today's settings are short of capacity for %.0f minutes a day. If the workload is not overloaded that often, check --capacity, --ready-after and the unit of the load.", shortage.Minutes())
+	}
+}
+
+// capacityHint names the most likely fix for a capacity that is too low.
+func capacityHint(m *metric) string {
+	switch {
+	case m.isCPU() && m.given.value <= 1:
+		return fmt.Sprintf("Did you mean %s%%?", formatRounded(wholeRequest*m.given.value))
+	case m.given.isPercent:
+		return "It should be the highest share of its CPU request that a pod can handle."
+	}
+	return "It should be the most that one pod can handle, in the unit of the target."
 }
 
 // noteState warns if the replayed settings are not what decides the replica count.

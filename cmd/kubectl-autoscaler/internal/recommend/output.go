@@ -44,7 +44,11 @@ func (o *options) writeManifests(fleet *result.Fleet) error {
 			displayName(w) + ": " + strings.Join(option.Changes, ", "),
 			"In a replay, these settings need " + compare(&option.Test, &w.Replay.Current.Test) + ".",
 		}
-		comments = append(comments, w.Replay.Assumptions...)
+		for _, assumption := range w.Replay.Assumptions {
+			if assumption != forecastPrerequisite || option.Settings.Forecast {
+				comments = append(comments, assumption)
+			}
+		}
 		for _, warning := range w.Replay.Warnings {
 			comments = append(comments, "Warning: "+warning)
 		}

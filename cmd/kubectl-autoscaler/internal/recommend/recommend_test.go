@@ -31,6 +31,7 @@ func TestFiles(t *testing.T) {
 		assert.LessOrEqual(t, r.Recommended.Test.ShortMinutes, r.Current.Test.ShortMinutes)
 		assert.InDelta(t, 0.5*r.Current.Test.Replicas, r.Current.Test.Cores, 1e-9)
 		assert.Contains(t, r.Recommended.Manifest, "team: checkout")
+		assert.Empty(t, r.Warnings)
 		assert.Len(t, r.WorstDay.Recommended, len(r.WorstDay.Needed))
 
 		applied := runJSON(t, cli.ExitOK, "-f", file(t, "hpa.yaml", r.Recommended.Manifest), "--load", week).Workloads[0]
@@ -46,6 +47,18 @@ func TestFiles(t *testing.T) {
 		for _, want := range []string{"kind: AutoScaler", "mode: Scale", "metricProfileRef: cpu", "dryRun: true", "metricProfiles.enabled"} {
 			assert.Contains(t, o.out, want)
 		}
+	})
+	t.Run("warns of a capacity below the target, and of the shortage that follows", func(t *testing.T) {
+		t.Parallel()
+		o := run(t, "-f", "testdata/hpa.yaml", "--load", week, "--capacity", "0.8")
+		assert.Regexp(t, `--capacity 0.8 is below the target of metric cpu.* Did you mean 80%\?`, o.out)
+		assert.Contains(t, o.out, "short of capacity for 1440 minutes a day")
+	})
+	t.Run("names the unit if the load is far below what one pod handles", func(t *testing.T) {
+		t.Parallel()
+		cores := loadFile(t, 7, func(at time.Time) float64 { return wave(at) / 100 })
+		o := run(t, "-f", "testdata/hpa.yaml", "--load", cores)
+		assert.Regexp(t, `peaks at 7.5, although a single pod can handle 100\. .* in percent of its request`, o.out)
 	})
 	t.Run("raises another target only with a capacity", func(t *testing.T) {
 		t.Parallel()
@@ -64,9 +77,10 @@ func TestFiles(t *testing.T) {
 {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {template: {spec: {containers: [{name: main, resources: {limits: {cpu: 1}}}]}}}}`
 		w := runJSON(t, cli.ExitOK, "-f", file(t, "web.yaml", manifests), "--load", week, "--max-shortage", "1m").Workloads[0]
 		assert.Equal(t, result.OverBudget, w.Outcome)
-		require.Len(t, w.Replay.Warnings, 2)
+		require.Len(t, w.Replay.Warnings, 3)
 		assert.Contains(t, w.Replay.Warnings[0], "held at maxReplicas (6)")
 		assert.Contains(t, w.Replay.Warnings[1], "at their CPU limit")
+		assert.Contains(t, w.Replay.Warnings[2], "short of capacity for")
 	})
 	t.Run("calls too little history a result", func(t *testing.T) {
 		t.Parallel()
@@ -77,6 +91,32 @@ func TestFiles(t *testing.T) {
 			assert.Contains(t, o.out+o.err, "The load is known for 3 days, and a result needs 7 days.", format)
 		}
 	})
+}
+
+func TestVerdict(t *testing.T) {
+	t.Parallel()
+	short := func(minutes float64) result.Figures {
+		return result.Figures{ReplicaHours: 100, ShortMinutes: minutes, ShortMinutesPerDay: minutes}
+	}
+	unconfirmed := func(minutes float64) *result.Option {
+		return &result.Option{Outcome: result.Unconfirmed, Test: short(minutes)}
+	}
+	for name, tc := range map[string]struct {
+		today  float64
+		others *result.Option
+		want   string
+	}{
+		"says that neither settings meet the budget":  {163, unconfirmed(139), "^Neither .* within --max-shortage on the later days"},
+		"says that only today's settings miss it":     {163, unconfirmed(1), "^Your settings exceed --max-shortage"},
+		"says that unbeaten settings miss it":         {163, nil, "^No other .* yours exceed --max-shortage, with 163.0 minutes"},
+		"advises keeping settings that are within it": {1, unconfirmed(139), "^Keep your settings"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := &result.Replay{Current: result.Option{Test: short(tc.today)}, Recommended: tc.others}
+			_, reason := verdict(r, new(2*time.Minute))
+			assert.Regexp(t, tc.want, reason)
+		})
+	}
 }
 
 func TestBadInput(t *testing.T) {
@@ -107,6 +147,7 @@ func TestBadInput(t *testing.T) {
 		"years of history":               {[]string{one, server, "--from=3000d"}, "longer than 400 days"},
 		"a file without an autoscaler":   {[]string{"-f=" + file(t, "empty.yaml", "{apiVersion: v1, kind: Service, metadata: {name: web}}"), load}, "has no HorizontalPodAutoscaler, ScaledObject or AutoScaler"},
 		"an invalid HPA":                 {[]string{"-f=" + file(t, "bad.yaml", hpaWith("web", "{type: Resource}")), load}, "bad.yaml:2:1: spec.metrics[0]"},
+		"a bad metric name in an HPA":    {[]string{"-f=" + file(t, "bad.yaml", hpaWith("web", strings.Replace(adapterMetric, "rps", "a/b", 1))), load}, "bad.yaml:2:1: spec.metrics[0].pods.metric.name"},
 		"an invalid AutoScaler":          {[]string{"-f=" + file(t, "bad.yaml", autoScalerWith("web", "{name: m, typo: 1}")), load}, "unknown field spec.metrics[0].typo"},
 	} {
 		t.Run("rejects "+name, func(t *testing.T) {

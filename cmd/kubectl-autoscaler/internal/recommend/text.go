@@ -38,4 +38,10 @@ func formatDays(d time.Duration) string {
 
 func formatAmount(value float64) string { return strconv.FormatFloat(value, 'f', -1, 64) }
 
+// formatRounded keeps three significant digits.
+func formatRounded(value float64) string {
+	rounded, _ := strconv.ParseFloat(strconv.FormatFloat(value, 'g', 3, 64), 64) // the text is always a number
+	return formatAmount(rounded)
+}
+
 func formatTime(t time.Time) string { return t.UTC().Format("2006-01-02 15:04 MST") }
