@@ -17,9 +17,9 @@ import (
 )
 
 // claim makes a the owner of its target's replica count, for the UID that is about to be stored. If
-// the request is a dry run or will be refused, it only looks for a conflict.
+// the request is a dry run or will be refused, it only looks for a conflict. A kind that is not enabled has none.
 func (v *AutoScalerValidator) claim(ctx context.Context, a *v1alpha1.AutoScaler, r *result) error {
-	if r.waitWarning != "" && v.Access == nil {
+	if _, enabled := v.Kinds.Find(targetOf(a).GroupKind()); !enabled || r.waitWarning != "" && v.Access == nil {
 		return nil
 	}
 	req, err := admission.RequestFromContext(ctx)

@@ -187,6 +187,9 @@ func (e *NotEnabledError) Error() string {
 	if slices.Contains(unscalable, schema.FromAPIVersionAndKind(e.APIVersion, e.Kind).GroupKind()) {
 		return fmt.Sprintf("a %s has no replica count; refer to a workload that has one, such as a Deployment", e.Kind)
 	}
+	if e.Similar != nil && e.Similar.APIVersion == e.APIVersion {
+		return "kinds are case-sensitive; write kind: " + e.Similar.Kind
+	}
 	if e.Similar != nil {
 		return fmt.Sprintf("%s of %s is not enabled; write apiVersion: %s and kind: %s, or %s", e.Kind, e.APIVersion, e.Similar.APIVersion, e.Similar.Kind, enable)
 	}

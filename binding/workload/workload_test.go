@@ -71,7 +71,7 @@ func TestKinds(t *testing.T) {
 	for want, ref := range map[string]v1alpha1.TargetReference{
 		"add {apiVersion: example.com/v1, kind: Cache} to the chart value config.targetKinds": {APIVersion: "example.com/v1", Kind: "Cache"},
 		"write apiVersion: argoproj.io/v1alpha1 and kind: Rollout":                            {Kind: "Rollout"},
-		"write apiVersion: apps/v1 and kind: Deployment":                                      {Kind: "deployment"},
+		"kinds are case-sensitive; write kind: Deployment":                                    {Kind: "deployment"},
 		"a DaemonSet has no replica count":                                                    {Kind: "DaemonSet"},
 	} {
 		t.Run("says "+want, func(t *testing.T) {

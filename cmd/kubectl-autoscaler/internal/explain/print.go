@@ -80,7 +80,7 @@ func (v *View) printOwner(w io.Writer, c cli.Color) {
 		case v.ReadErrors["guard"] != "":
 			fmt.Fprintf(w, "Guard       closed, but the ScaleGuards cannot be read: %s\n", cli.Escape(v.ReadErrors["guard"]))
 		case b.Guard == v1alpha1.GuardClosed && b.Indexed:
-			fmt.Fprintln(w, "Guard       closed: the API server rejects changes of the count by others")
+			fmt.Fprintln(w, "Guard       closed: "+v.guardEffect())
 		case b.Guard == v1alpha1.GuardClosed:
 			fmt.Fprintln(w, "Guard       closing: the API server does not enforce it yet")
 		default:
@@ -112,6 +112,10 @@ func (v *View) printDecision(out io.Writer, now time.Time) {
 		fmt.Fprintf(w, "  %s\t%s\t%d\t%d\t%d\t%d\t%d\t%s\n", cli.Escape(m.Name), cli.Escape(sample), m.Raw, m.Tolerated, m.Bounded, m.Stabilized, m.Limited, cmp.Or(cli.Escape(m.Rule), "-"))
 	}
 	_ = w.Flush() // like the other writes to out
+	if d.Rule == scaling.RuleIdle {
+		fmt.Fprintln(out, "  result: 0, because the workload is idle")
+		return
+	}
 	fmt.Fprintf(out, "  result: the highest, %d%s\n", d.Result, cli.Escape(formatLimits(d)))
 }
 
@@ -152,6 +156,9 @@ func (v *View) printNext(w io.Writer, c cli.Color) {
 	switch {
 	case v.NextUnknown != "":
 		fmt.Fprintf(w, "unknown: %s\n", cli.Escape(v.NextUnknown))
+		return
+	case v.Stopped:
+		fmt.Fprintln(w, "nothing, until someone scales it up")
 		return
 	case len(v.Next) == 0:
 		fmt.Fprintln(w, "nothing, unless the load changes")

@@ -51,14 +51,23 @@ func wakeConditions(a *v1alpha1.AutoScaler, profiles []*v1alpha1.MetricProfile, 
 	return all
 }
 
+// guardEffect describes what a closed guard does.
+func (v *View) guardEffect() string {
+	if v.Idle {
+		return "the workload is held at 0, but kubectl scale can wake it"
+	}
+	return "the API server rejects changes of the count by others"
+}
+
 func (v *View) printZero(w io.Writer, c cli.Color) {
 	switch {
 	case v.Stopped:
 		fmt.Fprintf(w, "State       %s: someone scaled it to 0, and it stays there until someone scales it up\n", c.Yellow("stopped"))
 	case v.Idle && v.BlockedReason != "":
 		fmt.Fprintf(w, "State       idle, and %s (%s)\n", c.Yellow("cannot be woken now"), cli.Escape(v.BlockedReason))
+		return
 	case v.Idle:
-		fmt.Fprintln(w, "State       idle: there is no work, so it has no replicas")
+		fmt.Fprintln(w, "State       idle: no work has been seen, so it has no replicas")
 	}
 	label := "Wakes when"
 	for _, condition := range v.WakesWhen {

@@ -71,7 +71,7 @@ func TestZeroState(t *testing.T) {
 		assert.Regexp(t, `^State +idle: .*\nWakes when +metric total is above 10, or has no valid sample for \d+ s\n +or +schedule mornings starts \(0 8 \* \* \* UTC\)\n$`, printed(t, 0, "", idle))
 	})
 	t.Run("says that a pause keeps it from waking", func(t *testing.T) {
-		assert.Contains(t, printed(t, 0, v1alpha1.ReasonPaused, idle), "cannot be woken now (Paused)")
+		assert.Equal(t, "State       idle, and cannot be woken now (Paused)\n", printed(t, 0, v1alpha1.ReasonPaused, idle))
 	})
 	t.Run("shows a person's 0 as stopped", func(t *testing.T) {
 		stopped := v1alpha1.AutoScalerStatus{Conditions: []metav1.Condition{{Type: v1alpha1.ConditionTargetAvailable, Reason: v1alpha1.ReasonTargetAtZero}}}
