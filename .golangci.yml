@@ -156,6 +156,7 @@ linters:
           allow:
             - example.com/platform/autoscale-operator/api/
             - example.com/platform/autoscale-operator/binding/workload$
+            - example.com/platform/autoscale-operator/binding/
             - example.com/platform/autoscale-operator/expr$
           deny:
             - {pkg: example.com/platform/autoscale-operator/, desc: "binding knows the api and expr, nothing else of ours"}
@@ -178,6 +179,7 @@ linters:
           files: ["${config-path}/webhook/rules/**", "!$test"]
           allow:
             - example.com/platform/autoscale-operator/api/
+            - example.com/platform/autoscale-operator/binding/workload$
             - example.com/platform/autoscale-operator/expr$
           deny:
             - {pkg: example.com/platform/autoscale-operator/, desc: "rules look at values: admission and command line call them"}

@@ -183,7 +183,7 @@ func (a *Arbiter) replace(ctx context.Context, other *v1alpha1.ScaleBinding, c C
 		return nil, err
 	}
 	unchanged := client.Preconditions{UID: &other.UID, ResourceVersion: &other.ResourceVersion}
-	if err := a.Writer.Delete(ctx, other, unchanged); client.IgnoreNotFound(err) != nil {
+	if err := client.IgnoreNotFound(a.Writer.Delete(ctx, other, unchanged)); err != nil {
 		return nil, err
 	}
 	return a.create(ctx, c)

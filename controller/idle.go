@@ -70,7 +70,7 @@ func (e *evaluation) adoptsZero(b *v1alpha1.ScaleBinding) bool {
 // live first, because a cache that has yet to see our 0 would turn that into a person's.
 func (r *Reconciler) clearIdle(ctx context.Context, e *evaluation) error {
 	if !e.claim.binding.Spec.Idle || e.isIdle() || e.scaleError != nil {
-		return nil
+		return nil //nolint:nilerr // a write of 0 may have succeeded although it reported an error
 	}
 	if !e.scaled {
 		live, err := r.liveScale(ctx, &e.target)

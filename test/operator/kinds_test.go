@@ -45,9 +45,10 @@ func (c *cluster) awaitCount(kind workload.Kind, name string, want int32, why st
 	}, kind.Kind+": "+why)
 }
 
-func (c *cluster) patch(kind workload.Kind, name, patch string, subresource ...string) {
+// patchWeb patches the workload "web".
+func (c *cluster) patchWeb(kind workload.Kind, patch string, subresource ...string) {
 	c.Helper()
-	obj, merge := kinds.New(kind, c.namespace, name, 0), client.RawPatch(types.MergePatchType, []byte(patch))
+	obj, merge := kinds.New(kind, c.namespace, "web", 0), client.RawPatch(types.MergePatchType, []byte(patch))
 	if len(subresource) > 0 {
 		require.NoError(c, c.user.SubResource(subresource[0]).Patch(c.Context(), obj, merge))
 		return
@@ -136,10 +137,10 @@ func TestKinds(t *testing.T) {
 		c := newCluster(t, e)
 		c.create(kinds.New(kinds.Cache, c.namespace, "web", -1), c.scalerOf(kinds.Cache, "web", 400))
 		c.awaitReason("cache-web", v1alpha1.ConditionReady, "False ReplicasNotSet", "without a count")
-		c.patch(kinds.Cache, "web", `{"spec":{"size":2}}`)
+		c.patchWeb(kinds.Cache, `{"spec":{"size":2}}`)
 		c.awaitCount(kinds.Cache, "web", 4, "with a count")
 		c.awaitReason("cache-web", v1alpha1.ConditionReady, "True Managing", "with a count")
-		c.patch(kinds.Cache, "web", `{"spec":{"size":null}}`)
+		c.patchWeb(kinds.Cache, `{"spec":{"size":null}}`)
 		c.awaitCount(kinds.Cache, "web", 4, "after its removal")
 	})
 
@@ -152,12 +153,12 @@ func TestKinds(t *testing.T) {
 			c.readyPod(name)
 		}
 		c.create(kinds.New(kinds.Rollout, c.namespace, "web", 4))
-		c.patch(kinds.Rollout, "web", `{"status":{"selector":"app=blue"}}`, "status")
+		c.patchWeb(kinds.Rollout, `{"status":{"selector":"app=blue"}}`, "status")
 		c.create(builders.MakeAutoScaler(c.namespace, "web").Workload(kinds.Rollout, "web").Poll(5).Utilization(v1alpha1.ResourceCPU, 60).Obj())
 		require.Eventually(t, func() bool {
 			return strings.HasPrefix(c.reason("web", v1alpha1.ConditionMetricsAvailable), "False No")
 		}, time.Minute, waitInterval, "the selector matches no pod")
-		c.patch(kinds.Rollout, "web", `{"status":{"selector":"app=web"}}`, "status")
+		c.patchWeb(kinds.Rollout, `{"status":{"selector":"app=web"}}`, "status")
 		c.awaitCount(kinds.Rollout, "web", 6, "4 pods at 90 % of a target of 60 %, after the promotion")
 	})
 }
