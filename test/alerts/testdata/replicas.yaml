@@ -41,6 +41,10 @@ tests:
     values: '0x60 1x30'
   - series: 'autoscale_ready_replicas{namespace="shop", autoscaler="web", pod="a"}'
     values: '0x61 1x29'
+  alert_rule_test:
+  - eval_time: 59m
+    alertname: AutoscaleNoUsableMetric
+    exp_alerts: []
   promql_expr_test:
   - expr: ALERTS{autoscaler="web"}
     eval_time: 39m
