@@ -104,7 +104,7 @@ func (v *MetricProfileValidator) warnings(p *v1alpha1.MetricProfile) (warnings a
 
 // usersLost warns about the AutoScalers that may use a profile before its update, but not after it.
 func (v *MetricProfileValidator) usersLost(ctx context.Context, old, p *v1alpha1.MetricProfile) admission.Warnings {
-	if apiequality.Semantic.DeepEqual(old.Spec, p.Spec) {
+	if v.Cached == nil || apiequality.Semantic.DeepEqual(old.Spec, p.Spec) {
 		return nil
 	}
 	var users v1alpha1.AutoScalerList
