@@ -37,9 +37,9 @@ func (v *verdictWriter) Close(summaries []simulate.Summary) error {
 func verdict(opts *Options, summaries []simulate.Summary) string {
 	ours, hasLoad := &summaries[opts.WithForecast], len(opts.Metrics) > 0
 	var others []alternative
-	for i, name := range opts.Autoscalers {
+	for i := range summaries {
 		if i != opts.WithForecast {
-			others = append(others, alternative{name, &summaries[i]})
+			others = append(others, alternative{opts.Autoscalers[i], &summaries[i]})
 		}
 	}
 	sentence := opts.Autoscalers[opts.WithForecast] + " "
