@@ -92,9 +92,8 @@ type Options struct {
 
 // New returns a Reconciler.
 func New(options Options) *Reconciler {
-	options.Workloads = workloadsOr(options.Workloads, options.Kinds, options.Client)
 	telemetry := newTelemetry(options.Client, options.Clock)
-	telemetry.kinds, telemetry.workloads = options.Kinds, options.Workloads
+	telemetry.kinds, telemetry.workloads = options.Kinds, workloadsOr(options.Workloads, options.Kinds, options.Client)
 	r := &Reconciler{Options: options, Telemetry: telemetry, states: telemetry.states}
 	if r.Jitter == nil {
 		r.Jitter = func(d time.Duration) time.Duration { return d }

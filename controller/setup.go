@@ -117,7 +117,9 @@ func (r *Reconciler) watchOptionalKinds(ctx context.Context, queue workqueue.Typ
 		}
 	}
 	r.Managers.OnChange(changed)
-	r.Workloads.OnChange(func(namespace string, key workload.Key) { changed(namespace, string(key)) })
+	if r.Workloads != nil {
+		r.Workloads.OnChange(func(namespace string, key workload.Key) { changed(namespace, string(key)) })
+	}
 	return nil
 }
 

@@ -99,7 +99,7 @@ func (r *Reconciler) readTarget(ctx context.Context, e *evaluation) (*workload.W
 		return nil, nil //nolint:nilerr // a kind that is not enabled is a fact of the evaluation
 	}
 	t.kind = kind
-	w, err := workload.Get(ctx, r.Workloads, kind, t.key)
+	w, err := workload.Get(ctx, workloadsOr(r.Workloads, r.Kinds, r.Client), kind, t.key)
 	switch {
 	case meta.IsNoMatchError(err):
 		t.missing, t.message = v1alpha1.ReasonTargetNotFound, fmt.Sprintf("the cluster does not serve %s of %s; install its CRD", kind.Kind, kind.APIVersion)
