@@ -5,7 +5,7 @@ import (
 )
 
 // A dry run keeps a count of its own, as if it had written each decision. So steps, windows and
-// intervals follow one another as they would, also while an HPA scales the workload.
+// intervals follow one another as they would, even while an HPA scales the workload.
 
 // current returns the count that a decision starts from.
 func (e *evaluation) current() int32 {
