@@ -16,9 +16,7 @@ var update = flag.Bool("update", false, "write the tables of docs/monitoring.md"
 
 const monitoringPage = "docs/monitoring.md"
 
-// The tables in docs/monitoring.md are generated from the alerts and the dashboard:
-//
-//	go test ./test/alerts -run TestTheMonitoringPage -update
+// The tables in docs/monitoring.md are generated from the alerts and the dashboard by `make generate`.
 func TestTheMonitoringPageListsTheAlertsAndTheRows(t *testing.T) {
 	text := read(t, monitoringPage)
 	for name, table := range map[string]string{"alerts": alertsTable(t), "rows": rowsTable(t)} {

@@ -166,7 +166,7 @@ func TestTargets(t *testing.T) {
 	})
 	t.Run("Flagger's HPA points to the recipe", func(t *testing.T) {
 		_, _, advice := drafted(t, withMetadata(hpaHead, "{name: web-primary, ownerReferences: [{apiVersion: flagger.app/v1beta1, kind: Canary, name: web}]}"))
-		assert.Contains(t, advice, "docs/gitops.md#flagger")
+		assert.Contains(t, advice, "docs/workloads.md#flagger")
 	})
 }
 
