@@ -44,9 +44,11 @@ func (r *Reconciler) ensureClaim(ctx context.Context, e *evaluation) (bool, erro
 		e.unchanged, e.requeueAfter = true, early.Wait
 		return true, nil
 	case errors.As(err, &manager) && c.binding != nil:
-		if _, conflict := r.Arbiter.Yield(ctx, c.binding, manager); conflict != nil {
+		yielded, conflict := r.Arbiter.Yield(ctx, c.binding, manager)
+		if conflict != nil {
 			return true, conflict
 		}
+		c.binding = yielded
 	case manager != nil, isHeld(err):
 	case err != nil:
 		return true, err
@@ -148,6 +150,8 @@ func (r *Reconciler) updateBinding(ctx context.Context, e *evaluation) error {
 		return r.openGuard(ctx, e.autoScaler, v1alpha1.PhaseOrphaned, fmt.Sprintf("there is no %s to own", e.workload().Kind()))
 	case e.specError != nil && e.paused():
 		return r.openGuard(ctx, e.autoScaler, "", "")
+	case e.claim.ownership == nil && e.claim.binding != nil && e.target.replicas > 0:
+		return r.clearIdle(ctx, e) // woken while this AutoScaler yields to another replica manager
 	case e.claim.ownership == nil:
 		return nil
 	}

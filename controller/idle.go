@@ -2,9 +2,9 @@ package controller
 
 import (
 	"context"
-	"time"
 
-	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
@@ -13,10 +13,6 @@ import (
 // A count of 0 is either idle, which an AutoScaler has set and ends when there is work, or stopped, which a
 // person has set and only a person ends. The ScaleBinding's spec.idle tells them apart. It is set before the
 // write of 0 and cleared after the wake, so wherever the operator is killed, its own 0 is marked.
-
-// idleRetention is how long a free binding's spec.idle holds for the next owner. Nobody clears it while
-// people scale the workload by hand.
-const idleRetention = time.Hour
 
 // stopped reports whether somebody else has scaled the workload to 0, so that it is left alone. An
 // AutoScaler that could scale to 0 itself goes on recommending while it does not own the count, because
@@ -38,32 +34,28 @@ func (e *evaluation) isIdle() bool {
 // of 0, so the status stands in for a binding that was lost.
 func (e *evaluation) recognizeIdle(b *v1alpha1.ScaleBinding) {
 	t := &e.target
-	marked := b.Spec.Idle && !e.wasFreeForLong(b)
 	before := &e.autoScaler.Status
 	lost := before.Idle && before.TargetUID == t.uid && !b.Confirmed(t.uid)
-	t.idle = t.replicas == 0 && (marked || lost || e.adoptsZero(b))
+	t.idle = t.replicas == 0 && (binding.IsIdle(b, e.now) || lost || e.adoptsZero(b))
 }
 
-// wasFreeForLong reports whether an unconfirmed claim follows a long time without an owner.
-func (e *evaluation) wasFreeForLong(b *v1alpha1.ScaleBinding) bool {
-	for i := range b.Status.Transitions {
-		switch t := &b.Status.Transitions[i]; t.Phase {
-		case v1alpha1.PhasePending:
-		case v1alpha1.PhaseFree:
-			return e.now.Sub(t.Time.Time) > idleRetention
-		default:
-			return false
-		}
-	}
-	return false
+// failedAtZero reports whether the evaluation failed before it could tell whose a count of 0 is. The status
+// must then keep what it says about that, because it may be the only record.
+func (e *evaluation) failedAtZero() bool {
+	sameTarget := e.target.uid != "" && e.target.uid == e.autoScaler.Status.TargetUID
+	return e.err != nil && !e.claim.checked && sameTarget && e.target.replicas == 0
 }
 
-// adoptsZero reports whether this is the takeover to which startIdle applies. Claiming a workload again,
-// after its binding was deleted, is none.
+// adoptsZero reports whether this is a takeover to which startIdle applies: the first one, or one after the
+// AutoScaler has yielded to another replica manager. Claiming a workload again after its binding was
+// deleted is not a takeover.
 func (e *evaluation) adoptsZero(b *v1alpha1.ScaleBinding) bool {
 	before := &e.autoScaler.Status
-	heldBefore := before.TargetUID == e.target.uid && meta.IsStatusConditionTrue(before.Conditions, v1alpha1.ConditionBound)
-	return e.autoScaler.StartsIdle() && !b.Confirmed(e.target.uid) && !heldBefore
+	bound := condition(before, v1alpha1.ConditionBound)
+	heldBefore := before.TargetUID == e.target.uid && bound.Status == metav1.ConditionTrue
+	isFirst := !b.Confirmed(e.target.uid) && !heldBefore
+	yielded := bound.Reason == v1alpha1.ReasonConflictingHPA || bound.Reason == v1alpha1.ReasonConflictingManager
+	return e.autoScaler.StartsIdle() && (isFirst || yielded)
 }
 
 // clearIdle removes the mark from the binding of a workload that is awake or stopped. It reads the count
@@ -84,6 +76,14 @@ func (r *Reconciler) clearIdle(ctx context.Context, e *evaluation) error {
 	return r.setIdle(ctx, e, false)
 }
 
+// withdrawIdle removes the mark for a write of 0 that was not sent, because a count of 0 is then somebody
+// else's. If that fails, clearIdle removes it later from a workload that is awake.
+func (r *Reconciler) withdrawIdle(ctx context.Context, e *evaluation) {
+	if err := r.setIdle(ctx, e, false); err != nil {
+		log.FromContext(ctx).Info("the ScaleBinding stays marked as idle for now", "why", err.Error())
+	}
+}
+
 // setIdle records in the binding whether a count of 0 is, or is about to be, an AutoScaler's own.
 func (r *Reconciler) setIdle(ctx context.Context, e *evaluation, idle bool) error {
 	b, err := r.Arbiter.SetIdle(ctx, e.claim.binding, idle)
@@ -101,7 +101,8 @@ func (r *Reconciler) setIdle(ctx context.Context, e *evaluation, idle bool) erro
 // allows that, so it is no contention either. The API server records no manager of a /scale write from 0.
 func (e *evaluation) noteManualWake() {
 	s, t := e.state, &e.target
-	if s.baseline != nil && s.baseline.target == t.uid && s.baseline.replicas == 0 && t.replicas > 0 && (t.scaledByOthers() || t.unowned) {
+	wasIdle := s.baseline != nil && s.baseline.target == t.uid && s.baseline.replicas == 0
+	if wasIdle && t.replicas > 0 && !t.unset && (t.scaledByOthers() || t.unowned) {
 		s.suspend()
 		s.baseline, s.unconfirmed, s.owned = nil, nil, 0
 	}

@@ -65,13 +65,17 @@ func (r *Reconciler) scale(ctx context.Context, e *evaluation) (bool, error) {
 // It returns the workload's resourceVersion.
 func (r *Reconciler) writeScale(ctx context.Context, e *evaluation, replicas int32) (version string, err error) {
 	defer r.locks.lock(e.bindingName())()
-	if replicas == 0 {
+	marksIdle := replicas == 0 && !e.claim.binding.Spec.Idle
+	if marksIdle {
 		if err := r.setIdle(ctx, e, true); err != nil {
 			return "", err
 		}
 	}
 	scale, err := r.verifiedScale(ctx, e)
 	if err != nil {
+		if marksIdle {
+			r.withdrawIdle(ctx, e)
+		}
 		return "", err
 	}
 	scale.Spec.Replicas = replicas

@@ -48,6 +48,9 @@ func (e *evaluation) status() *v1alpha1.AutoScalerStatus {
 	}
 	s.Forecast = cmp.Or(e.forecast, s.Forecast)
 	for _, c := range e.conditions() {
+		if c.Type == v1alpha1.ConditionBound && e.failedAtZero() {
+			continue
+		}
 		c.Message, c.ObservedGeneration, c.LastTransitionTime = shortened(c.Message, maxMessage), e.autoScaler.Generation, metav1.NewTime(e.now)
 		meta.SetStatusCondition(&s.Conditions, c)
 	}
@@ -66,7 +69,7 @@ func (e *evaluation) describeTarget(s *v1alpha1.AutoScalerStatus) {
 		s.TargetUID, s.AppliedReplicas, s.LastSuccessfulScaleTime = e.target.uid, nil, nil
 	}
 	s.TargetReplicas, s.ReadyReplicas = new(e.target.replicas), new(e.target.ready)
-	s.Idle = e.isIdle()
+	s.Idle = e.isIdle() || s.Idle && e.failedAtZero()
 	s.Contention = e.state.contention.DeepCopy()
 	e.state.describe(s)
 	if e.scaled {

@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/scaling"
 	"example.com/platform/autoscale-operator/scaling/spec"
@@ -25,12 +26,12 @@ const (
 	warnKindMissing    = "spec.targetRef.kind: the cluster does not serve %s of %s yet; the AutoScaler waits for its CRD"
 	warnSameName       = "spec.targetRef.kind: Deployment %q exists too; before rolling the operator back to a version without kinds, see docs/upgrade.md"
 	warnFlaggerTarget  = "spec.targetRef.name: Flagger keeps %s at 0 between releases and serves from its copy; scale %q instead"
-	warnControlled     = "spec.targetRef.name: %s is controlled by %s %q; make sure that this does not set %s"
+	warnControlled     = "spec.targetRef.name: %s is controlled by %s %q; make sure that its controller does not set %s"
 	warnDeletesVolumes = "spec.targetRef.name: %s has persistentVolumeClaimRetentionPolicy.whenScaled: Delete, so every scale-down deletes volumes"
 	warnReplicasUnset  = "spec.targetRef.name: %s has no %s; the AutoScaler does nothing until that is set"
 	warnTargetAtZero   = "spec.targetRef.name: %s is scaled to 0; the AutoScaler does nothing until it has a replica"
 	warnNotStartIdle   = "spec.targetRef.name: %s is scaled to 0 and counts as stopped; set scaleToZero.startIdle to wake it when there is work"
-	warnReplicasSet    = "spec.targetRef.name: %s of %s was last set by %s; if a manifest sets it, remove it there"
+	warnReplicasSet    = "spec.targetRef.name: %s of %s was last set by %s; if your manifest sets this field, remove it"
 	warnAboveMax       = "spec.maxReplicas: %s has %d replicas and will be scaled down to %d"
 )
 
@@ -130,7 +131,7 @@ func (v *AutoScalerValidator) countWarnings(ctx context.Context, a *v1alpha1.Aut
 // zeroWarnings warns about a workload at 0 unless that is idle, or will be.
 func (v *AutoScalerValidator) zeroWarnings(ctx context.Context, a *v1alpha1.AutoScaler, w *workload.Workload) []string {
 	var b v1alpha1.ScaleBinding
-	isIdle := v.Cached.Get(ctx, bindingKey(a), &b) == nil && b.Spec.Idle
+	isIdle := v.Cached.Get(ctx, bindingKey(a), &b) == nil && binding.IsIdle(&b, v.Arbiter.Clock.Now())
 	switch held := v.holds(ctx, a) && b.Confirmed(w.GetUID()); {
 	case isIdle, a.Spec.MinReplicas == 0 && a.Spec.DryRun, a.StartsIdle() && !held:
 		return nil

@@ -34,6 +34,9 @@ func TestTargetWarnings(t *testing.T) {
 	primary.OwnerReferences = []metav1.OwnerReference{{APIVersion: "flagger.app/v1beta1", Kind: "Canary", Name: "web", Controller: new(true)}}
 	stopped := builders.Deployment("shop", "web", 0)
 	idle := &v1alpha1.ScaleBinding{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "web"}, Spec: v1alpha1.ScaleBindingSpec{Idle: true}}
+	now := time.Date(2026, 11, 30, 12, 0, 0, 0, time.UTC)
+	expired := idle.DeepCopy()
+	expired.Status.Transitions = []v1alpha1.BindingTransition{{Phase: v1alpha1.PhaseFree, Time: metav1.NewTime(now.Add(-2 * time.Hour))}}
 	web := func() *builders.AutoScaler { return builders.MakeAutoScaler("shop", "web") }
 	startIdle := web().Bounds(0, 5).Obj()
 	startIdle.Spec.ScaleToZero = &v1alpha1.ScaleToZero{StartIdle: true}
@@ -68,6 +71,10 @@ func TestTargetWarnings(t *testing.T) {
 			web().Bounds(0, 5).Obj(), []client.Object{stopped},
 			[]string{fmt.Sprintf(warnNotStartIdle, `Deployment "web"`)},
 		},
+		"suggests startIdle for an idle workload that has had no owner for hours": {
+			web().Bounds(0, 5).Obj(), []client.Object{stopped, expired},
+			[]string{fmt.Sprintf(warnNotStartIdle, `Deployment "web"`)},
+		},
 		"has none with startIdle":       {startIdle, []client.Object{stopped}, nil},
 		"has none for an idle workload": {web().Obj(), []client.Object{stopped, idle}, nil},
 	} {
@@ -78,7 +85,7 @@ func TestTargetWarnings(t *testing.T) {
 			kinds, err := workload.NewKinds([]workload.Kind{statefulSet, cache})
 			require.NoError(t, err)
 			c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(tc.objects...).Build()
-			arbiter := binding.NewArbiter(binding.ArbiterOptions{Clock: clocktesting.NewFakePassiveClock(time.Time{})})
+			arbiter := binding.NewArbiter(binding.ArbiterOptions{Clock: clocktesting.NewFakePassiveClock(now)})
 			v := &AutoScalerValidator{Cached: c, Live: c, Kinds: kinds, Arbiter: arbiter}
 			assert.ElementsMatch(t, tc.want, v.targetWarnings(t.Context(), tc.autoScaler))
 		})

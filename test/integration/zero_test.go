@@ -66,6 +66,27 @@ func (h *harness) requireStaysStopped() {
 	h.requireCondition(a, v1alpha1.ConditionReady, metav1.ConditionTrue, v1alpha1.ReasonTargetAtZero)
 }
 
+// failWithoutBinding deletes the ScaleBinding, and makes the first attempt to replace it fail.
+func (h *harness) failWithoutBinding() {
+	h.Helper()
+	h.delete(h.binding())
+	h.before = failing("create scalebindings", errInternal)
+	_, err := h.reconcile("web")
+	require.Error(h, err)
+	h.before = nil
+}
+
+// whileAnHPAIsBack runs during while the AutoScaler yields to an HPA, which it then deletes.
+func (h *harness) whileAnHPAIsBack(during func()) {
+	h.Helper()
+	hpa := builders.HPA(h.namespace, "web", "web")
+	h.create(hpa)
+	h.requireCondition(h.next(), v1alpha1.ConditionBound, metav1.ConditionFalse, v1alpha1.ReasonConflictingHPA)
+	during()
+	h.next()
+	h.delete(hpa)
+}
+
 // requireWakes checks that the first active sample leads straight to the demand.
 func (h *harness) requireWakes(name string) {
 	h.Helper()
@@ -183,6 +204,27 @@ func TestIdleWorkload(t *testing.T) {
 		h.next()
 		h.requireWakes("web")
 	})
+	t.Run("wakes although its binding was deleted and could not be replaced at once", func(t *testing.T) {
+		h := idleWorker(t)
+		h.failWithoutBinding()
+		h.requireWakes("web")
+	})
+	t.Run("wakes under an owner that claimed it at once, but is first evaluated hours later", func(t *testing.T) {
+		h := idleWorker(t)
+		h.remove("web")
+		h.create(h.queueWorker("web", false).Obj())
+		h.advance(2 * time.Hour)
+		h.requireWakes("web")
+	})
+	t.Run("counts as stopped after more than an hour without an owner", func(t *testing.T) {
+		h := idleWorker(t)
+		const absence = time.Hour + 5*time.Minute
+		h.advance(-absence) // admission dates the next claim by the real clock
+		h.remove("web")
+		h.advance(absence)
+		h.create(h.queueWorker("web", false).Obj())
+		h.requireStaysStopped()
+	})
 }
 
 func TestOutageAndZero(t *testing.T) {
@@ -254,6 +296,37 @@ func TestStoppedWorkload(t *testing.T) {
 		h.scaleByHand(0)
 		h.requireStaysStopped()
 	})
+	t.Run("is never started if it was woken and then stopped by hand while an HPA was back", func(t *testing.T) {
+		h := idleWorker(t)
+		h.whileAnHPAIsBack(func() {
+			h.scaleByHand(2)
+			h.next()
+			h.scaleByHand(0)
+		})
+		h.requireStaysStopped()
+	})
+	t.Run("is never started if it was stopped just as it was to become idle", func(t *testing.T) {
+		t.Parallel()
+		h := newHarness(t)
+		h.manage(1, h.queueWorker("web", false))
+		h.metrics.Value(0)
+		h.poll()
+		h.pollFor(zeroCooldown - pollInterval)
+		h.afterSample = func() { h.scaleByHand(0) }
+		h.requireCondition(h.next(), v1alpha1.ConditionAbleToScale, metav1.ConditionFalse, v1alpha1.ReasonScaleConflict)
+		h.requireStaysStopped()
+	})
+	t.Run("is never started, even with startIdle, if its binding was deleted and could not be replaced at once", func(t *testing.T) {
+		t.Parallel()
+		h := newHarness(t)
+		h.manage(3, h.queueWorker("web", true))
+		h.metrics.Value(300)
+		h.poll()
+		h.scaleByHand(0)
+		h.poll()
+		h.failWithoutBinding()
+		h.requireStaysStopped()
+	})
 }
 
 func TestStartIdle(t *testing.T) {
@@ -276,7 +349,16 @@ func TestStartIdle(t *testing.T) {
 		h.scaleByHand(0)
 		h.requireStaysStopped()
 	})
-	t.Run("is needed for that", func(t *testing.T) {
+	t.Run("adopts a count of 0 from an autoscaler to which it had yielded", func(t *testing.T) {
+		t.Parallel()
+		h := newHarness(t)
+		h.manage(3, h.queueWorker("web", true))
+		h.metrics.Value(300)
+		h.poll()
+		h.whileAnHPAIsBack(func() { h.scaleAs(0, "keda") })
+		h.requireWakes("web")
+	})
+	t.Run("is needed to adopt a count of 0", func(t *testing.T) {
 		h := leftByKEDA(t)
 		h.create(h.queueWorker("web", false).Obj())
 		h.requireStaysStopped()
