@@ -146,6 +146,7 @@ func TestThePluginShowsWhoOwnsAndWhy(t *testing.T) {
 		assert.Contains(t, c.plugin(reader, "__complete", "audit", "--fail-on", "contested,").out, "contested,unowned\n")
 		assert.Contains(t, c.plugin(reader, "__complete", "explain", "").out, "web\n")
 		assert.Contains(t, c.plugin(reader, "__complete", "handover", "hpa/").out, "hpa/scaled\n")
+		assert.Contains(t, c.plugin(reader, "__complete", "recommend", "autoscaler/").out, "autoscaler/web\n")
 		result := c.plugin(reader, "__complete", "explain", "--server=https://127.0.0.1:1", "")
 		assert.Equal(t, ":4\n", result.out, "a cluster that cannot be reached")
 		assert.NotContains(t, result.err, "rror")

@@ -187,6 +187,7 @@ func trimAutoScaler(a *v1alpha1.AutoScaler) *v1alpha1.AutoScaler {
 	kept := &v1alpha1.AutoScaler{ObjectMeta: metav1.ObjectMeta{Namespace: a.Namespace, Name: a.Name, UID: a.UID}}
 	kept.Spec.TargetRef, kept.Spec.DryRun, kept.Spec.ClaimPolicy = a.Spec.TargetRef, a.Spec.DryRun, a.Spec.ClaimPolicy
 	kept.Status.Contention = a.Status.Contention
+	kept.Status.Conditions = slices.DeleteFunc(slices.Clone(a.Status.Conditions), func(c metav1.Condition) bool { return !explainsInaction(c) })
 	return kept
 }
 

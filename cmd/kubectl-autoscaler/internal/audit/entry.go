@@ -159,7 +159,7 @@ func newEntry(f *facts) Entry {
 	if e.State == Held && e.Replicas == 0 && !e.ReplicasUnknown {
 		e.Idle, e.Stopped = f.binding.Spec.Idle, !f.binding.Spec.Idle
 	}
-	e.Why = append(e.Why, targetNotes(t, &e)...)
+	e.Why = slices.Concat(e.Why, targetNotes(t, &e), ownerNotes(f))
 	e.LastForeignWrite = lastForeignWrite(f, e.Writers)
 	return e
 }
@@ -242,12 +242,35 @@ func nonOwnerNotes(f *facts) []string {
 	return notes
 }
 
+// ownerNotes says why the owner does not scale the workload, if that cannot be seen from the workload.
+func ownerNotes(f *facts) []string {
+	var notes []string
+	for _, a := range f.autoscalers {
+		if f.binding == nil || f.binding.Spec.OwnerUID != a.UID {
+			continue
+		}
+		switch i := slices.IndexFunc(a.Status.Conditions, explainsInaction); {
+		case i < 0:
+		case a.Status.Conditions[i].Reason == v1alpha1.ReasonPaused:
+			notes = append(notes, fmt.Sprintf("AutoScaler %s is paused", a.Name))
+		default:
+			notes = append(notes, "its kind is not in the operator's config.targetKinds")
+		}
+	}
+	return notes
+}
+
+// explainsInaction selects the conditions that ownerNotes reports.
+func explainsInaction(c metav1.Condition) bool {
+	return c.Type == v1alpha1.ConditionAbleToScale && (c.Reason == v1alpha1.ReasonPaused || c.Reason == v1alpha1.ReasonKindNotEnabled)
+}
+
 // targetNotes describes the workload itself.
 func targetNotes(t *target, e *Entry) []string {
 	var notes []string
 	switch {
 	case e.Idle:
-		notes = append(notes, "idle: it has no work")
+		notes = append(notes, "idle: its AutoScaler scaled it to 0")
 	case e.Stopped:
 		notes = append(notes, "stopped: someone scaled it to 0")
 	case e.ReplicasUnknown:

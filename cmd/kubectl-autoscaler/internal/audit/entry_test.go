@@ -154,6 +154,35 @@ func TestTheStateOfADeployment(t *testing.T) {
 	}
 }
 
+func TestOwnerNotes(t *testing.T) {
+	unable := func(reason string) []*v1alpha1.AutoScaler {
+		return []*v1alpha1.AutoScaler{trimAutoScaler(anAutoScaler("web", "a", func(a *v1alpha1.AutoScaler) {
+			a.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionAbleToScale, Status: metav1.ConditionFalse, Reason: reason}}
+		}))}
+	}
+
+	t.Run("names the pause that keeps an idle workload from waking", func(t *testing.T) {
+		idle, atZero := aBinding(v1alpha1.PhaseHeld), aDeployment()
+		idle.Spec.Idle, atZero.replicas = true, 0
+
+		e := newEntry(&facts{target: atZero, binding: idle, autoscalers: unable(v1alpha1.ReasonPaused)})
+
+		assert.Equal(t, []string{"idle: its AutoScaler scaled it to 0", "AutoScaler web is paused"}, e.Why)
+	})
+
+	t.Run("says why a workload that exists is orphaned", func(t *testing.T) {
+		e := newEntry(&facts{target: aDeployment(), binding: aBinding(v1alpha1.PhaseOrphaned), autoscalers: unable(v1alpha1.ReasonKindNotEnabled)})
+
+		assert.Equal(t, []string{"AutoScaler web has claimed it: Orphaned", "its kind is not in the operator's config.targetKinds"}, e.Why)
+	})
+
+	t.Run("ignores an AutoScaler that does not own the count", func(t *testing.T) {
+		e := newEntry(&facts{target: aDeployment(), autoscalers: unable(v1alpha1.ReasonPaused)})
+
+		assert.Equal(t, []string{"AutoScaler web does not hold it"}, e.Why)
+	})
+}
+
 func TestTheLastForeignWrite(t *testing.T) {
 	ours, apply, edit := wrote(controller.FieldManager, time.Minute), wrote("kubectl-client-side-apply", time.Hour), wrote("kubectl-edit", 2*time.Hour)
 	labels := wrote("helm", time.Second)

@@ -66,7 +66,7 @@ func Command(streams cli.Streams) *cobra.Command {
 		Long:              long,
 		Example:           example,
 		Args:              cobra.MaximumNArgs(2),
-		ValidArgsFunction: o.complete,
+		ValidArgsFunction: o.kube.CompleteReferences(kindsByPrefix()),
 		RunE:              func(c *cobra.Command, args []string) error { return o.run(c.Context(), args) },
 	}
 	flags := c.Flags()

@@ -32,6 +32,21 @@ var kinds = map[string]schema.GroupVersionKind{
 	kindScaledObject: {Group: "keda.sh", Version: "v1alpha1", Kind: kindScaledObject},
 }
 
+func kindPrefix(kind string) string {
+	if kind == kindHPA {
+		return "hpa/"
+	}
+	return "scaledobject/"
+}
+
+func kindsByPrefix() map[string]schema.GroupVersionKind {
+	byPrefix := map[string]schema.GroupVersionKind{}
+	for name, kind := range kinds {
+		byPrefix[kindPrefix(name)] = kind
+	}
+	return byPrefix
+}
+
 // source is an HPA or a ScaledObject to convert.
 type source struct {
 	*unstructured.Unstructured

@@ -82,6 +82,7 @@ func Command(streams cli.Streams) *cobra.Command {
 		RunE:    func(c *cobra.Command, args []string) error { return o.run(c.Context(), args) },
 	}
 	o.addFlags(c.Flags())
+	c.ValidArgsFunction = o.kube.CompleteReferences(kindsByPrefix())
 	_ = c.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(formatNames(), cobra.ShellCompDirectiveNoFileComp)) // the flag exists
 	return c
 }

@@ -58,6 +58,14 @@ func reference(kindName, name string) string {
 	return kinds[i].aliases[0] + "/" + name
 }
 
+func kindsByPrefix() map[string]schema.GroupVersionKind {
+	byPrefix := map[string]schema.GroupVersionKind{}
+	for _, k := range kinds {
+		byPrefix[reference(k.Kind, "")] = k.GroupVersionKind
+	}
+	return byPrefix
+}
+
 // object is an autoscaler of any kind, as it was found.
 type object struct {
 	*unstructured.Unstructured
