@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -22,13 +21,14 @@ import (
 
 // test/perf measures larger fleets.
 func TestAnIdleFleetMakesNoWritesAndAnEndpointThatHangsDelaysNobodyElse(t *testing.T) {
-	const idle, hanging = 40, 60
+	const idle, hanging, hangSeconds = 40, 60, 60
 	t.Parallel()
 	c := newCluster(t, sharedEnv)
 	c.load(400)
-	// If workers blocked on queries, the 60 hanging AutoScalers would occupy all 16 workers for 60 x 2 s
-	// / 16 per 5 s poll.
+	// If workers blocked on queries, the 60 hanging AutoScalers would occupy all 16 workers for minutes,
+	// which is far longer than this test waits for anything.
 	profile := builders.MakeMetricProfile(c.namespace + "-hangs").Endpoint("other").Obj()
+	profile.Spec.TimeoutSeconds = hangSeconds
 	c.Metrics.On(profile.Name).Hang()
 	c.create(profile)
 	for i := range idle + hanging {
@@ -36,7 +36,7 @@ func TestAnIdleFleetMakesNoWritesAndAnEndpointThatHangsDelaysNobodyElse(t *testi
 		a := c.autoscaler(name)
 		if i >= idle {
 			name = fmt.Sprintf("hanging-%d", i)
-			a = builders.MakeAutoScaler(c.namespace, name).Target(name).Poll(5).Metric("load", profile.Name, "100")
+			a = builders.MakeAutoScaler(c.namespace, name).Target(name).Poll(hangSeconds).Metric("load", profile.Name, "100")
 		}
 		c.create(builders.Deployment(c.namespace, name, 4), a.Obj())
 	}
@@ -55,14 +55,15 @@ func TestAnIdleFleetMakesNoWritesAndAnEndpointThatHangsDelaysNobodyElse(t *testi
 		}
 	}
 	eventually(c, idle, count(v1alpha1.ConditionReady, v1alpha1.ReasonManaging), "ready")
-	hangs := count(v1alpha1.ConditionMetricsAvailable, "Timeout")
-	eventually(c, true, func() bool { return hangs() >= 16 }, "at least one timeout per worker")
+	queriesOf := func(profile string) int {
+		return len(slices.DeleteFunc(c.Metrics.Requests(), func(r fixture.Request) bool { return !strings.Contains(r.Query, profile) }))
+	}
+	eventually(c, true, func() bool { return queriesOf(profile.Name) > 0 }, "queries that hang")
+	eventually(c, idle+hanging, count(v1alpha1.ConditionBound, v1alpha1.ReasonClaimHeld), "every AutoScaler has had a worker")
 
 	// polls waits for n more polls of the idle AutoScalers and returns the operator's requests.
 	polls := func(n int) (requests []env.Request) {
-		queries := func() int {
-			return len(slices.DeleteFunc(c.Metrics.Requests(), func(r fixture.Request) bool { return !strings.Contains(r.Query, c.namespace+"-total") }))
-		}
+		queries := func() int { return queriesOf(c.namespace + "-total") }
 		from := queries()
 		eventually(c, true, func() bool { return queries() >= from+n*idle }, "poll intervals")
 		requests, err := c.Requests(t.Context(), env.OperatorUser)
@@ -75,7 +76,6 @@ func TestAnIdleFleetMakesNoWritesAndAnEndpointThatHangsDelaysNobodyElse(t *testi
 	}
 
 	c.load(700)
-	began := time.Now()
 	scaled := func() int {
 		n := 0
 		for i := range idle {
@@ -86,6 +86,5 @@ func TestAnIdleFleetMakesNoWritesAndAnEndpointThatHangsDelaysNobodyElse(t *testi
 		return n
 	}
 	eventually(c, idle, scaled, "a new load")
-	assert.Less(t, time.Since(began), 8*time.Second, "one 5 s poll plus the writes")
 	c.assertNoForbiddenRequests()
 }
