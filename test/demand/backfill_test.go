@@ -3,20 +3,19 @@
 package demand
 
 import (
-	"bytes"
-	"io"
 	"maps"
 	"net/http"
 	"slices"
 	"testing"
 	"time"
 
-	"github.com/klauspost/compress/snappy"
 	"github.com/prometheus/common/expfmt"
 	"github.com/prometheus/common/model"
 	"github.com/prometheus/prometheus/prompb"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"example.com/platform/autoscale-operator/test/env/backfill"
 )
 
 // startBackfillable starts a Prometheus with default limits that accepts samples of the last two weeks.
@@ -24,7 +23,7 @@ func startBackfillable(t *testing.T) *prometheusServer {
 	t.Helper()
 	server, err := newPrometheus(t.TempDir())
 	require.NoError(t, err)
-	server.flags = []string{"--web.enable-remote-write-receiver", "--storage.tsdb.min-block-duration=30d", "--storage.tsdb.retention.time=1y"}
+	server.flags = backfill.Flags
 	require.NoError(t, server.start(t.Context()))
 	t.Cleanup(func() { assert.NoError(t, server.stop()) })
 	return server
@@ -44,16 +43,7 @@ func timeSeries(name string, labels map[string]string, times []time.Time, value 
 
 func (p *prometheusServer) write(t *testing.T, series []prompb.TimeSeries) {
 	t.Helper()
-	message, err := (&prompb.WriteRequest{Timeseries: series}).Marshal()
-	require.NoError(t, err)
-	request, err := http.NewRequestWithContext(t.Context(), http.MethodPost, p.url()+"/api/v1/write", bytes.NewReader(snappy.Encode(nil, message)))
-	require.NoError(t, err)
-	response, err := http.DefaultClient.Do(request)
-	require.NoError(t, err)
-	defer response.Body.Close()
-	text, err := io.ReadAll(response.Body)
-	require.NoError(t, err)
-	require.Equal(t, http.StatusNoContent, response.StatusCode, "%s", text)
+	require.NoError(t, backfill.Write(t.Context(), p.url(), series))
 }
 
 // cost is the work of a Prometheus, by its own metrics.

@@ -4,6 +4,7 @@ package perf
 
 import (
 	"fmt"
+	"runtime"
 	"testing"
 	"time"
 
@@ -33,6 +34,7 @@ func TestBurst(t *testing.T) {
 	}))
 
 	var creating time.Duration
+	controlPlaneCPU := f.controlPlaneCPU()
 	burst := f.measure("burst", func() {
 		start := time.Now()
 		require.NoError(t, createAll(size, func(i int) error {
@@ -47,6 +49,7 @@ func TestBurst(t *testing.T) {
 	t.Logf("%d AutoScalers were created in %.0f s and evaluated after %.0f s, with %d reads and %.1f s of the operator's CPU. "+
 		"%.0f decisions lagged by %.0f ms at p50 and %.0f ms at p99", size, creating.Seconds(), burst.took.Seconds(), burst.reads, burst.cpu,
 		burst.lag.count(), 1000*burst.lag.quantile(0.5), 1000*burst.lag.quantile(0.99))
+	t.Logf("The API server and etcd used %.0f s of CPU, on %d cores", f.controlPlaneCPU()-controlPlaneCPU, runtime.NumCPU())
 	assert.LessOrEqual(t, burst.took, burstTimeout, "the time until all were evaluated")
 	assert.LessOrEqual(t, burst.lag.quantile(0.99), burstMaxLag, "the lag of running AutoScalers, in seconds")
 }

@@ -10,6 +10,7 @@ import (
 	"math"
 	"net/http"
 	"os"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -19,6 +20,8 @@ import (
 	"github.com/prometheus/common/expfmt"
 	"github.com/prometheus/common/model"
 	"github.com/stretchr/testify/require"
+
+	"example.com/platform/autoscale-operator/test/env/process"
 )
 
 // fleetLagMetric is the histogram of the time from a sample's arrival to the decision it triggers.
@@ -60,7 +63,24 @@ func (f *fleet) scrape() fleetScrape {
 // CPU.
 func (f *fleet) cpu() float64 {
 	f.Helper()
-	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", f.pid))
+	return f.cpuOf(f.pid)
+}
+
+// controlPlaneCPU returns the CPU seconds that the API server and etcd have used.
+func (f *fleet) controlPlaneCPU() float64 {
+	f.Helper()
+	seconds := 0.0
+	for _, name := range []string{"kube-apiserver", "etcd"} {
+		pid, err := process.Find(filepath.Dir(f.controlPlane.Kubeconfig()), name)
+		require.NoError(f, err)
+		seconds += f.cpuOf(pid)
+	}
+	return seconds
+}
+
+func (f *fleet) cpuOf(pid int) float64 {
+	f.Helper()
+	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
 	require.NoError(f, err)
 	// The name, in parentheses, may hold spaces; user and system time are the 12th and
 	// 13th field after it, in hundredths of a second.
