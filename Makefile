@@ -212,7 +212,7 @@ test-upgrade: ## Install each released commit with Helm, upgrade it to the check
 	@$(GO) test -tags=integration,upgrade -timeout=60m -count=1 -v -run='^TestUpgrade$$' ./test/upgrade
 
 .PHONY: test-twin
-test-twin: ## Run every case of pods under Kubernetes' HPA and under the operator, side by side (about 10 minutes).
+test-twin: ## Run every case of pods under Kubernetes' HPA and under the operator,  side by side.
 	@TWIN=all $(GO) test -tags=integration -timeout=30m -count=1 -v ./test/twin
 
 .PHONY: test-race
@@ -226,19 +226,19 @@ test-node: ## Run the tests of a real node (root; containerd, runc, containernet
 	@$(GO) test -tags=e2e -timeout=30m -count=1 -v ./test/node
 
 .PHONY: e2e
-e2e: ## Run the acceptance tests on a real node (35 minutes; needs what test-node needs, redis-server and prometheus-redis-exporter). KUBECONFIG=file LOAD='kind load image-archive' uses your cluster.
+e2e: ## Run the acceptance tests on a real node (needs what test-node needs, redis-server and prometheus-redis-exporter). KUBECONFIG=file LOAD='kind load image-archive' uses your cluster.
 	@$(CLUSTER) build --tools=etcd,kube-apiserver,kube-controller-manager,kube-scheduler,kubectl,kubelet,kube-proxy,coredns,certmanager,metrics-server,prometheus-static,helm4 >/dev/null
 	@E2E_KUBECONFIG='$(if $(filter command line,$(origin KUBECONFIG)),$(KUBECONFIG))' E2E_LOAD='$(LOAD)' \
 		$(GO) test -tags=e2e -timeout=50m -count=1 -parallel=8 -v ./test/e2e
 
 .PHONY: bench-admission bench-guard
-bench-admission: ## Measure what admission adds to a create, with up to 10,000 AutoScalers (about 10 minutes).
+bench-admission: ## Measure what admission adds to a create, with up to 10,000 AutoScalers.
 	@$(GO) test -tags=perf -timeout=60m -count=1 -v -run TestAdmissionCost ./test/perf
 bench-guard: ## Measure what the guard adds to writes, with up to 10,000 held Deployments.
 	@$(GO) test -tags=perf -timeout=30m -count=1 -v -run TestGuardCost ./test/perf
 
 .PHONY: bench-release
-bench-release: ## Compare admission and the guard for Deployments with the latest release (about 5 minutes).
+bench-release: ## Compare admission and the guard for Deployments with the latest release.
 	@$(GO) test -tags=perf -timeout=30m -count=1 -v -run TestAgainstRelease ./test/perf
 
 .PHONY: bench-attack bench-fleet
@@ -275,7 +275,7 @@ bench: ## Run the Go benchmarks.
 ##@ Generate and check
 
 .PHONY: generate
-generate: generate-code ## Update all generated files: those of generate-code, the tables in docs/, and the tests' snapshots.
+generate: generate-code ## Update all generated files: those of generate-code, the tables in docs/ except the scoreboard's, and the tests' snapshots.
 	@echo "generate: tables and snapshots"
 	@$(GO) test -run='^$(call any-of,$(call tests-in,$(UPDATE_FILES)))$$' $(sort $(dir $(UPDATE_FILES))) -update
 

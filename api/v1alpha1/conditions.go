@@ -146,9 +146,9 @@ const (
 const (
 	ConditionForecastUseful = "ForecastUseful"
 
-	// ReasonDailyPattern: the load repeats itself daily.
+	// ReasonDailyPattern: the load repeats daily.
 	ReasonDailyPattern = "DailyPattern"
-	// ReasonNoDailyPattern: the load does not repeat itself daily, or too few days are known.
+	// ReasonNoDailyPattern: the load does not repeat daily, or too few days are known.
 	ReasonNoDailyPattern = "NoDailyPattern"
 	// ReasonMostlyUnneeded: the forecast costs more than it helps, because most of the replicas that it
 	// adds are not needed.

@@ -1,6 +1,6 @@
-// Package v1alpha1 is the API autoscale.example.com/v1alpha1: AutoScaler, MetricProfile, ScaleBinding and
-// ScaleGuard. Their schema validates them; scaling/spec checks what a schema cannot. A condition's reasons
-// are in conditions.go. Clients can import this package without the operator.
+// Package v1alpha1 defines the kinds AutoScaler, MetricProfile, ScaleBinding and ScaleGuard of the API group
+// autoscale.example.com. docs/conditions.md explains the reasons of their conditions. Go clients can
+// import this package without the operator.
 //
 // +kubebuilder:object:generate=true
 // +groupName=autoscale.example.com

@@ -58,14 +58,15 @@ type MetricProfileList struct {
 // +kubebuilder:validation:Enum=Total;PerReplicaAverage;Backlog
 type MetricSemantics string
 
-// Semantics of a query's result. N is the number of replicas and t is targetPerReplica.
+// Semantics of a query's result.
 const (
-	// SemanticsTotal is the load V of the whole service: N = ceil(V / t).
+	// SemanticsTotal is the load of the whole service: replicas = ceil(value / targetPerReplica).
 	SemanticsTotal MetricSemantics = "Total"
-	// SemanticsPerReplicaAverage is the average load V of n replicas: N = ceil(n * V / t).
+	// SemanticsPerReplicaAverage is the average load of some pods: replicas = ceil(pods * value /
+	// targetPerReplica).
 	SemanticsPerReplicaAverage MetricSemantics = "PerReplicaAverage"
-	// SemanticsBacklog is the number Q of waiting items. If lambda items arrive per second and the
-	// backlog should be cleared in T seconds, N = ceil((lambda + Q / T) / t).
+	// SemanticsBacklog is the number of waiting items: replicas = ceil((arrivals per second + value /
+	// clearanceSeconds) / targetPerReplica).
 	SemanticsBacklog MetricSemantics = "Backlog"
 )
 

@@ -158,9 +158,9 @@ const (
 	PhaseContended ScaleBindingPhase = "Contended"
 )
 
-// ScaleBindingStatus is the state of an ownership and its history.
+// ScaleBindingStatus is the state of a claim and its history.
 type ScaleBindingStatus struct {
-	// phase is the state of the ownership.
+	// phase is the state of the claim.
 	// +optional
 	Phase ScaleBindingPhase `json:"phase,omitempty"`
 	// epoch is the epoch that phase refers to. If it is lower than spec.epoch, the phase is outdated.

@@ -258,7 +258,7 @@ podDisruptionBudget:
   maxUnavailable: 1
 
 # Resource requests and limits of the pods. There is no CPU limit, because throttling would delay
-# admission. The memory limit is enough for about 5,000 AutoScalers (see docs/performance.md).
+# admission. docs/performance.md lists the memory that AutoScalers and their pods need.
 resources:
   requests:
     cpu: 100m

@@ -205,7 +205,7 @@ spec:
                 format: int64
                 type: integer
               phase:
-                description: phase is the state of the ownership.
+                description: phase is the state of the claim.
                 enum:
                 - Free
                 - Pending
