@@ -123,7 +123,7 @@ func (a *Arbiter) ReleaseStale(ctx context.Context, namespace, target string, ow
 	if state == ownerPending {
 		return a.graceLeft(b), nil
 	}
-	reason := fmt.Sprintf("released: AutoScaler %s was deleted, or no longer asks for the %s", b.Spec.OwnerRef.Name, keyOf(b).Kind())
+	reason := fmt.Sprintf("released: AutoScaler %s was deleted, or no longer claims the %s", b.Spec.OwnerRef.Name, keyOf(b).Kind())
 	b.Spec = nextEpoch(&b.Spec)
 	if err := a.Writer.Update(ctx, b); err != nil {
 		return 0, err

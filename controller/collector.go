@@ -25,11 +25,11 @@ var (
 	descInfo = autoScalerDesc("autoscale_autoscaler_info",
 		"The AutoScaler, its workload, and its mode: Active, Paused or DryRun. Always 1. The label deployment is the name of a Deployment, or Kind.group:name.", "deployment", "mode")
 	descRecommended = autoScalerDesc("autoscale_recommended_replicas",
-		"The raw demand of the usable metrics, before any bound; absent where no metric is usable.")
+		"The demand of the usable metrics, before any limit. Absent if no metric is usable.")
 	descForecast = autoScalerDesc("autoscale_forecast_replicas",
-		"The replicas that the load is expected to need when new pods are ready, 0 where those for the current load are enough.")
+		"The replicas that the load is expected to need when new pods are ready, or 0 if those for the current load are enough.")
 	descDesired = autoScalerDesc("autoscale_desired_replicas",
-		"The demand after bounds and stabilization: the count that the steps move to.")
+		"The demand after bounds and stabilization. The count moves toward it in steps.")
 	descApplied = autoScalerDesc("autoscale_applied_replicas",
 		"The last count that this AutoScaler wrote.")
 	descTarget = autoScalerDesc("autoscale_target_replicas",
@@ -41,13 +41,13 @@ var (
 	descMax = autoScalerDesc("autoscale_max_replicas",
 		"The maxReplicas in force, schedules included.")
 	descShadow = autoScalerDesc("autoscale_shadow_replicas",
-		"The count that a dry run keeps, as if it had written each of its decisions.")
+		"The count that a dry run would have reached if it had applied its decisions.")
 	descDivergence = autoScalerDesc("autoscale_shadow_divergence_replicas",
 		"Replicas of the dry run minus the workload's replica count.")
 	descCovered = autoScalerDesc("autoscale_scale_down_window_covered",
-		"1 where the scale-down windows of all metrics are covered by observations, 0 where a scale-down waits for that.")
+		"1 if the scale-down windows of all metrics have been fully observed, otherwise 0.")
 	descContention = autoScalerDesc("autoscale_contention_changes",
-		"Changes of the replica count by another writer in a row; absent where there is none.")
+		"Consecutive changes of the replica count by another writer. Absent if there are none.")
 	descCondition = autoScalerDesc("autoscale_condition",
 		"A condition of the AutoScaler: 1 is True, 0 False, -1 Unknown.", "type")
 	descAutoScalers = prometheus.NewDesc("autoscale_autoscalers",

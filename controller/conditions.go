@@ -58,7 +58,7 @@ func isUnknown(reason, message string) metav1.Condition {
 
 var (
 	notEvaluated    = isUnknown(v1alpha1.ReasonNotEvaluated, "not evaluated; see the Ready condition")
-	awaitingSamples = isUnknown(v1alpha1.ReasonAwaitingSamples, "the metrics are queried for the first time")
+	awaitingSamples = isUnknown(v1alpha1.ReasonAwaitingSamples, "waiting for the first samples")
 )
 
 func (e *evaluation) atZeroMessage() string {
@@ -183,7 +183,7 @@ func (e *evaluation) bound() metav1.Condition {
 	case manager != nil:
 		return isFalse(v1alpha1.ReasonConflictingManager, manager.Error())
 	case c.managersUnknown != nil:
-		return isTrue(v1alpha1.ReasonManagersUnknown, e.boundMessage()+"; other replica managers cannot be looked for: "+publicMessage(c.managersUnknown))
+		return isTrue(v1alpha1.ReasonManagersUnknown, e.boundMessage()+"; other replica managers cannot be listed: "+publicMessage(c.managersUnknown))
 	}
 	return isTrue(v1alpha1.ReasonClaimHeld, e.boundMessage())
 }
@@ -196,7 +196,7 @@ func (e *evaluation) boundMessage() string {
 	}
 	message += fmt.Sprintf("; %s was last set by %s", e.target.kind.ReplicasField(), strings.Join(e.target.setBy, ", "))
 	if !e.paused() && e.target.replicas > 1 { // 1 is also the default of the API server
-		message += "; if a manifest sets it, remove it there"
+		message += "; if your manifest sets this field, remove it"
 	}
 	return message
 }
@@ -253,10 +253,10 @@ func (e *evaluation) ableToScale(bound *metav1.Condition) metav1.Condition {
 	case apierrors.IsForbidden(e.err):
 		return isFalse(v1alpha1.ReasonForbidden, "the operator's account lacks a permission: "+publicMessage(e.err))
 	case e.err != nil:
-		return isFalse(v1alpha1.ReasonEvaluationFailed, "the last evaluation failed and is tried again: "+publicMessage(e.err))
+		return isFalse(v1alpha1.ReasonEvaluationFailed, "the last evaluation failed and is being retried: "+publicMessage(e.err))
 	case e.autoScaler.Spec.DryRun:
 		return isFalse(v1alpha1.ReasonDryRun,
-			"spec.dryRun is set, so nothing is written; status.shadow has the simulated count")
+			"spec.dryRun is set, so nothing is written; status.shadow shows the simulated count")
 	case e.paused():
 		return isFalse(v1alpha1.ReasonPaused, e.pausedMessage())
 	case e.claim.ownership == nil:
@@ -281,7 +281,7 @@ func (e *evaluation) pausedMessage() string {
 		message += " until " + s.PausedUntil.UTC().Format(time.RFC3339)
 	}
 	if e.claim.ownership != nil {
-		message += ": the claim is kept, nothing is written"
+		message += ": the claim is kept, and nothing is written"
 	} else {
 		message += ": nothing is written"
 	}
@@ -314,8 +314,8 @@ func (e *evaluation) scalingLimited() metav1.Condition {
 }
 
 var ruleMessages = map[string]string{
-	scaling.RuleAtMinReplicas:            "the demand is below minReplicas, the spec's or that of a schedule in force",
-	scaling.RuleAtMaxReplicas:            "the demand is above maxReplicas, the spec's or that of a schedule in force: the service lacks capacity",
+	scaling.RuleAtMinReplicas:            "the demand is below the minReplicas of the spec or of an active schedule",
+	scaling.RuleAtMaxReplicas:            "the demand is above the maxReplicas of the spec or of an active schedule, so the service is short of capacity",
 	scaling.RuleScaleUpStepLimited:       "scaleUp.policies, or scaleUpMaxStep and scaleUpRate, limit what is added within their periods",
 	scaling.RuleScaleUpDisabled:          "scaleUp.selectPolicy is Disabled",
 	scaling.RuleScaleDownDisabled:        "scaleDown.selectPolicy is Disabled",
@@ -325,13 +325,13 @@ var ruleMessages = map[string]string{
 	scaling.RuleSomeMetricsInvalid:       "a metric is not valid, so nothing is scaled down",
 	scaling.RuleAllMetricsInvalid:        "no metric is usable; the replica count is held",
 	scaling.RuleAboveMaxReplicas:         "the replica count is above maxReplicas and held there, because not all metrics are valid",
-	scaling.RuleBelowMinReplicas:         "no metric is usable, and the replica count is below minReplicas, the spec's or that of a schedule in force: it is raised to that",
+	scaling.RuleBelowMinReplicas:         "no metric is usable, and the replica count is raised to the minReplicas of the spec or of an active schedule",
 	scaling.RuleTargetAtZero:             "the workload was scaled to 0",
 	scaling.RuleWithinTolerance:          "the demand is within toleranceUp and toleranceDown",
 	scaling.RuleScaleUpStabilized:        "the demand was lower within the scale-up window, or that window is not complete yet",
 	scaling.RuleFallbackFloor:            "no metric has been usable for fallback.afterSeconds: the replica count is raised to fallback.floorReplicas",
 	scaling.RuleFrozen:                   "a schedule freezes the replica count",
-	scaling.RuleForecastFloor:            "the load is expected to grow before new pods are ready, as on the days before",
+	scaling.RuleForecastFloor:            "the load is expected to grow before new pods are ready, as it did on previous days",
 	scaling.RuleIdle:                     "no metric is active and no schedule sets a minimum, so the workload is scaled to 0",
 	scaling.RuleCoolingDown:              "no metric is active; the workload is scaled to 0 when that has lasted for scaleToZero.cooldownSeconds",
 	scaling.RuleAtMinActiveReplicas:      "the workload is awake, and the demand is below scaleToZero.minActiveReplicas, which is 1 by default",

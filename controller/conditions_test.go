@@ -193,13 +193,13 @@ func TestAPauseSaysUntilWhenAndWhy(t *testing.T) {
 		change func(e *evaluation)
 		want   string
 	}{
-		"no more than that it is": {func(*evaluation) {}, "spec.paused is set: the claim is kept, nothing is written"},
+		"no more than that it is": {func(*evaluation) {}, "spec.paused is set: the claim is kept, and nothing is written"},
 		"beside who holds it":     {func(e *evaluation) { e.claim.ownership = nil }, "spec.paused is set: nothing is written"},
 		"until and why, in UTC": {func(e *evaluation) {
 			zone := time.FixedZone("", 3600)
 			e.autoScaler.Spec.PausedUntil = new(metav1.NewTime(noon.In(zone)))
 			e.autoScaler.Spec.PauseReason = "migration, ask Ada"
-		}, "spec.paused is set until 2026-11-29T12:00:00Z: the claim is kept, nothing is written (migration, ask Ada)"},
+		}, "spec.paused is set until 2026-11-29T12:00:00Z: the claim is kept, and nothing is written (migration, ask Ada)"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			e := evaluationAt(time.Minute)
@@ -215,7 +215,7 @@ func TestWhoSetTheCountIsToStopUnlessItMay(t *testing.T) {
 		change func(e *evaluation)
 		want   string
 	}{
-		"while the count is written": {func(*evaluation) {}, "; spec.replicas was last set by kubectl; if a manifest sets it, remove it there"},
+		"while the count is written": {func(*evaluation) {}, "; spec.replicas was last set by kubectl; if your manifest sets this field, remove it"},
 		"perhaps by the default":     {func(e *evaluation) { e.target.replicas = 1 }, "; spec.replicas was last set by kubectl"},
 		"while paused":               {func(e *evaluation) { e.autoScaler.Spec.Paused = true }, "; spec.replicas was last set by kubectl"},
 		"at 0":                       {func(e *evaluation) { e.target.replicas = 0 }, "; spec.replicas was last set by kubectl"},

@@ -123,7 +123,7 @@ func (e *evaluation) backingOff() bool {
 // otherWriter names who changed the count.
 func otherWriter(c *v1alpha1.Contention) string {
 	if c.Manager == "" {
-		return "a writer that managedFields do not name"
+		return "an unknown writer"
 	}
 	return fmt.Sprintf("field manager %q", c.Manager)
 }

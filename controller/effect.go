@@ -81,7 +81,7 @@ func (e *evaluation) scalingEffective() (c metav1.Condition, ok bool) {
 	for i := range e.inputs {
 		if slices.ContainsFunc(e.inputs[i].pods, staysPending) {
 			return isFalse(v1alpha1.ReasonPodsPending,
-				"pods have been Pending for more than a minute and serve no load; kubectl describe pod tells why, for example that no node has room"), true
+				"pods have been Pending for more than a minute and serve no load; kubectl describe pod shows why, for example that no node has room"), true
 		}
 	}
 	for i := range e.samples {

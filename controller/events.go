@@ -78,9 +78,9 @@ func recordSchedules(record recordFunc, before, next *v1alpha1.DecisionTrace) {
 	switch {
 	case next == nil, slices.Equal(was, next.Schedules):
 	case len(next.Schedules) == 0:
-		record(corev1.EventTypeNormal, reasonScheduled, actionEvaluate, "no schedule is in force any more")
+		record(corev1.EventTypeNormal, reasonScheduled, actionEvaluate, "no schedule is active any more")
 	default:
-		record(corev1.EventTypeNormal, reasonScheduled, actionEvaluate, "in force by schedule: "+strings.Join(next.Schedules, ", "))
+		record(corev1.EventTypeNormal, reasonScheduled, actionEvaluate, "active schedules: "+strings.Join(next.Schedules, ", "))
 	}
 }
 

@@ -84,8 +84,8 @@ func TestSchedulesThatComeAndGoAreEvents(t *testing.T) {
 		want    recorded
 	}{
 		"as before":           {with("night"), with("night"), nil},
-		"they come":           {nil, with("night", "sale"), recorded{"Normal Scheduled in force by schedule: night, sale"}},
-		"the last goes":       {with("night"), with(), recorded{"Normal Scheduled no schedule is in force any more"}},
+		"they come":           {nil, with("night", "sale"), recorded{"Normal Scheduled active schedules: night, sale"}},
+		"the last goes":       {with("night"), with(), recorded{"Normal Scheduled no schedule is active any more"}},
 		"nothing was decided": {with("night"), nil, nil},
 	} {
 		t.Run(name, func(t *testing.T) {

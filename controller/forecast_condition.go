@@ -26,18 +26,18 @@ func (e *evaluation) forecastUseful() metav1.Condition {
 		return notEvaluated
 	}
 	if problem, found := e.unknownPast(); found {
-		return isUnknown(problem.Reason, "the load of the last days is not known: "+problem.Message)
+		return isUnknown(problem.Reason, "the load of the previous days is unknown: "+problem.Message)
 	}
 	if message, none := e.noMetricHasHistory(); none {
 		return isFalse(v1alpha1.ReasonNoHistory, message)
 	}
 	if e.forecast.Days == 0 {
-		return isFalse(v1alpha1.ReasonNoDailyPattern, "no replicas are added, because the load does not repeat itself daily or fewer than 3 days are known")
+		return isFalse(v1alpha1.ReasonNoDailyPattern, "no replicas are added, because the load does not repeat daily or fewer than 3 days are known")
 	}
 	if since := e.forecast.UnneededSince; since != nil && e.now.Sub(since.Time) >= unneededFor {
 		return isFalse(v1alpha1.ReasonMostlyUnneeded, "the forecast costs more than it helps: for a week, most of the replicas that it added were not needed")
 	}
-	return isTrue(v1alpha1.ReasonDailyPattern, "the load repeats itself daily")
+	return isTrue(v1alpha1.ReasonDailyPattern, "the load repeats daily")
 }
 
 // unknownPast returns the invalid sample that explains why the past load of a metric is unknown: its query

@@ -25,29 +25,29 @@ func newInstruments() instruments {
 	}
 	return instruments{
 		decisions: counter("autoscale_decisions_total",
-			"Decisions made, by where they move the count: up, down or hold.", "direction"),
+			"Decisions made, by direction: up, down or hold.", "direction"),
 		limited: counter("autoscale_decisions_limited_total",
 			"Decisions whose result is not the recommendation, by the reason of the ScalingLimited condition.", "reason"),
 		scales: counter("autoscale_scale_writes_total",
 			"Attempts to write a workload's scale, by result: written, or the reason of the AbleToScale condition.", "result"),
 		samples: counter("autoscale_metric_samples_total",
-			"Samples used, by MetricProfile (empty where there is none) and reason; a valid sample has the reason Valid.", "profile", "reason"),
+			"Samples used, by MetricProfile (empty if there is none) and reason; a valid sample has the reason Valid.", "profile", "reason"),
 		queries: counter("autoscale_queries_total",
-			"Queries asked, by MetricProfile, endpoint and reason; one that got an answer has the reason Answered.", "profile", "endpoint", "reason"),
+			"Queries sent, by MetricProfile, endpoint and reason; one that returned a result has the reason Answered.", "profile", "endpoint", "reason"),
 		queryTime: prometheus.NewHistogramVec(prometheus.HistogramOpts{
-			Name: "autoscale_query_duration_seconds", Help: "Time from a query to its answer, or to giving it up.",
+			Name: "autoscale_query_duration_seconds", Help: "Time from sending a query until it returns or is abandoned.",
 			Buckets: []float64{0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30},
 		}, []string{"profile", "endpoint"}),
 		sampleAge: histogram("autoscale_sample_age_seconds",
-			"Age of the newest answer when an evaluation used it.", 0.1, 0.5, 1, 2, 5, 10, 15, 30, 60, 120, 300, 900),
+			"Age of the newest response when an evaluation used it.", 0.1, 0.5, 1, 2, 5, 10, 15, 30, 60, 120, 300, 900),
 		decisionLag: histogram("autoscale_decision_lag_seconds",
 			"Time from the arrival of a sample to the decision on it.", lagBuckets...),
 		writeLag: histogram("autoscale_write_lag_seconds",
-			"Time from a decision to the workload's written scale.", lagBuckets...),
+			"Time from a decision until the replica count is written.", lagBuckets...),
 		readyLag: histogram("autoscale_ready_lag_seconds",
 			"Time from a written scale-up to the first evaluation that saw all its replicas Ready.", 5, 10, 15, 30, 45, 60, 90, 120, 180, 300, 600, 1800),
 		takeover: histogram("autoscale_takeover_seconds",
-			"Time from becoming the leader to the first decision about each AutoScaler that was there before.", 0.5, 1, 2, 5, 10, 15, 30, 60, 120, 300),
+			"Time from becoming the leader to the first decision for each existing AutoScaler.", 0.5, 1, 2, 5, 10, 15, 30, 60, 120, 300),
 	}
 }
 

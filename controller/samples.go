@@ -153,7 +153,7 @@ func (e *evaluation) mustWait() bool {
 // setSample sets the newest sample of a metric, or of its past load.
 func (e *evaluation) setSample(metric int, past bool, s scaling.Sample) {
 	if s.IsEmpty() {
-		s = invalid(v1alpha1.ReasonAwaitingSamples, "the metric is queried for the first time")
+		s = invalid(v1alpha1.ReasonAwaitingSamples, "waiting for the metric's first sample")
 	}
 	switch {
 	case past:

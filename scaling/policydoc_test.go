@@ -82,14 +82,14 @@ func capacityTable(t *testing.T) string {
 	backlog.Metrics[0].Clearance = time.Minute
 	queue := valid(3000)
 	queue.ArrivalRate = 50
-	return table("what is read|replicas|`recommendedReplicas`",
-		row("Total: 900 requests/s, 3 replicas run", "900 / 100", total, 3, valid(900), 9),
-		row("Total: the same, 6 replicas run", "900 / 100", total, 6, valid(900), 9),
+	return table("metric value|replicas|`recommendedReplicas`",
+		row("Total: 900 requests/s, 3 replicas running", "900 / 100", total, 3, valid(900), 9),
+		row("Total: the same, 6 replicas running", "900 / 100", total, 6, valid(900), 9),
 		row("Total: 901 requests/s", "901 / 100, rounded up", total, 6, valid(901), 10),
 		row("Total: 10,000 requests/s, `maxReplicas: 20`", "10,000 / 100", total, 6, valid(10_000), 100),
 		row("PerReplicaAverage: 150 requests/s each, 6 replicas", "6 × 150 / 100", average, 6, valid(150), 9),
 		row("a total of 900 read as an average, 3 replicas: wrong", "3 × 900 / 100", average, 3, valid(900), 27),
-		row("Backlog: 3,000 items wait, 50/s arrive, cleared in 60 s, 10/s each", "(50 + 3,000 / 60) / 10", backlog, 3, queue, 10),
+		row("Backlog: 3,000 items waiting, 50/s arriving, cleared in 60 s, 10/s each", "(50 + 3,000 / 60) / 10", backlog, 3, queue, 10),
 	)
 }
 

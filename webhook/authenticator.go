@@ -62,7 +62,7 @@ func (a *Authenticator) isRegistered(ctx context.Context, path string) bool {
 	for _, configuration := range []client.Object{&validating, &mutating} {
 		err := a.configurations.Get(ctx, client.ObjectKey{Name: a.name}, configuration)
 		if client.IgnoreNotFound(err) != nil {
-			log.FromContext(ctx).Error(err, "a webhook configuration cannot be read, so requests are refused")
+			log.FromContext(ctx).Error(err, "a webhook configuration cannot be read, so requests are rejected")
 		}
 	}
 	matches := func(c *admissionv1.WebhookClientConfig) bool {

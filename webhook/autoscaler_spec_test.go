@@ -80,7 +80,7 @@ func TestARuleAboutWhoAsksStopsNobodyFromPausing(t *testing.T) {
 	warnings, err := v.ValidateUpdate(request(t, update), old, paused)
 	require.NoError(t, err)
 	require.Len(t, warnings, 1)
-	assert.Contains(t, warnings[0], "the namespace may have 25 replicas (allowed, because pauses and dry runs always are)")
+	assert.Contains(t, warnings[0], "the namespace may have 25 replicas (admitted, because pauses and dry runs are never denied)")
 
 	_, err = v.ValidateUpdate(request(t, update), old, larger)
 	assert.ErrorContains(t, err, "the namespace may have 25 replicas")

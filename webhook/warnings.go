@@ -14,9 +14,9 @@ import (
 
 // Warnings about an AutoScaler and the objects that it names.
 const (
-	warnWaits        = "spec.claimPolicy: %s; this AutoScaler waits and takes over when that is gone"
+	warnWaits        = "spec.claimPolicy: %s; this AutoScaler waits, and takes over when that is deleted"
 	warnDryRun       = "spec.dryRun: %s; this AutoScaler only recommends"
-	warnStopsScaling = "spec.dryRun: this AutoScaler stops scaling %s; if it should go on, remove dryRun from the manifest"
+	warnStopsScaling = "spec.dryRun: this AutoScaler stops scaling %s; to keep it scaling, remove dryRun from the manifest"
 )
 
 // warnings about an AutoScaler that is admitted. A failed lookup only means fewer warnings.

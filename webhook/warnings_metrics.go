@@ -20,7 +20,7 @@ import (
 // Warnings about metrics. Other webhooks and LimitRanges can still add containers and requests to pods, so
 // what the template lacks is no error.
 const (
-	warnProfileMissing   = "spec.metrics[%d].metricProfileRef: MetricProfile %q does not exist yet; this metric is not used until then"
+	warnProfileMissing   = "spec.metrics[%d].metricProfileRef: MetricProfile %q does not exist yet; this metric is not used until it does"
 	warnNoContainer      = "spec.metrics[%d].containerResource.container: the pod template has no container %q; unless it is injected, this metric is not used"
 	warnNoRequest        = "spec.metrics[%d]: the pod template lacks a %s request; unless a LimitRange adds it, this metric is not used"
 	warnNoForecastSource = "spec.forecast: no metric has a history; a forecast needs a MetricProfile, such as the chart's cpu"

@@ -27,7 +27,7 @@ const (
 	warnScheduleMin    = "%s.minReplicas: has no effect, because it is not above spec.minReplicas (%d)"
 	warnScheduleMax    = "%s.maxReplicas: has no effect, because it equals spec.maxReplicas"
 	warnScheduleLow    = "%s.maxReplicas: is below spec.minReplicas, so the count stays at %d"
-	warnScheduleLifts  = "%s.minReplicas: raises spec.maxReplicas (%d) too while the schedule is in force"
+	warnScheduleLifts  = "%s.minReplicas: raises spec.maxReplicas (%d) too while the schedule is active"
 	warnFrozenBelowMin = "%s.minReplicas: is not reached, because the freeze starts at the same time; use an earlier schedule for it"
 	warnFrozenAboveMax = "%s.maxReplicas: is not reached, because the freeze starts at the same time; use an earlier schedule for it"
 )

@@ -46,7 +46,7 @@ func awaitRefusal(ctx context.Context, c client.Client, namespace string, interv
 	err := wait.PollUntilContextTimeout(ctx, interval, timeout, true, func(ctx context.Context) (bool, error) {
 		message, err := refusal(ctx, c, namespace)
 		if err == nil {
-			fmt.Fprintf(out, "admission works: an AutoScaler with an invalid schedule is refused:\n%s\n", message)
+			fmt.Fprintf(out, "admission works: an AutoScaler with an invalid schedule is rejected:\n%s\n", message)
 			return true, nil
 		}
 		if last == nil || ctx.Err() == nil { // a timeout would hide the reason

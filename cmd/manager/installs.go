@@ -45,7 +45,7 @@ func (e *overlapError) Error() string {
 func checkInstalls(ctx context.Context, reader client.Reader, o *options) error {
 	var all admissionv1.ValidatingWebhookConfigurationList
 	if err := reader.List(ctx, &all); err != nil {
-		return fmt.Errorf("listing the installs of the operator: %w", err)
+		return fmt.Errorf("listing the installations of the operator: %w", err)
 	}
 	return findOverlap(all.Items, o)
 }
@@ -104,7 +104,7 @@ func (p *operator) addInstallCheck() error {
 				return false, err
 			}
 			if err != nil {
-				ctrl.Log.Error(err, "checking for other installs again in a minute")
+				ctrl.Log.Error(err, "checking for other installations again in a minute")
 			}
 			return false, nil
 		})

@@ -126,5 +126,5 @@ func TestOtherInstallsAreLookedForInTheCluster(t *testing.T) {
 			return errors.New("forbidden")
 		},
 	})
-	assert.EqualError(t, checkInstalls(t.Context(), refusing, &options{}), "listing the installs of the operator: forbidden")
+	assert.EqualError(t, checkInstalls(t.Context(), refusing, &options{}), "listing the installations of the operator: forbidden")
 }

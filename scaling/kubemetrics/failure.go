@@ -44,7 +44,7 @@ func (a *api) notFound() *failure {
 }
 
 func (a *api) malformed(err error) *failure {
-	return a.failuref(reasonBadResponse, "the response is not one of this API; check that its APIService points to %s", a.server).withDetail(err.Error())
+	return a.failuref(reasonBadResponse, "the response does not come from this API; check that its APIService points to %s", a.server).withDetail(err.Error())
 }
 
 // statusFailure explains a response by its HTTP status.

@@ -87,7 +87,7 @@ func statusRows() []response {
 		{name: "308 within the host, `follow_redirects: false`", set: moved(308), want: redirected, query: redirected},
 		{name: "302 to another host", set: elsewhere(302), client: followRedirects, want: redirected, query: redirected},
 		{name: "307 to another host", set: elsewhere(307), client: followRedirects, want: redirected, query: redirected},
-		{name: "redirects in a circle", set: func(s *server) { s.Redirect("/api/v1/query") }, client: followRedirects, want: redirected, query: redirected},
+		{name: "a redirect loop", set: func(s *server) { s.Redirect("/api/v1/query") }, client: followRedirects, want: redirected, query: redirected},
 		{name: "400", set: status(400), want: rejected, query: rejected},
 		{name: "400 with `bad_data`", set: failing(400, "bad_data", "parse error"), want: rejected, query: rejected},
 		{name: "401", set: status(401), want: unauthorized, query: unauthorized},
@@ -124,7 +124,7 @@ func transportRows() []response {
 		{name: "a connection that is refused", set: func(s *server) { s.Close() }, want: unreachable, query: unreachable},
 		{name: "a connection that breaks", set: handler(func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }), want: unreachable, query: unreachable},
 		{name: "a connection that is never answered", set: func(s *server) { s.Hang() }, change: short, want: timeout, query: timeout},
-		{name: "a body that drips beyond the timeout", set: func(s *server) { s.Drip(time.Millisecond) }, change: short, want: timeout, query: timeout},
+		{name: "a body that arrives too slowly", set: func(s *server) { s.Drip(time.Millisecond) }, change: short, want: timeout, query: timeout},
 		{name: "a body that breaks off", set: handler(func(w http.ResponseWriter, _ *http.Request) {
 			w.Header().Set("Content-Length", "500")
 			_, _ = w.Write([]byte(`{"status":"success"`))
@@ -175,7 +175,7 @@ func resultRows() []response {
 		{name: "of no type", set: body(`{"status":"success","data":{"result":[]}}`), want: bad, query: bad},
 		{name: "a series without a value", set: body(vectorBody(`{"metric":{}}`)), want: bad, query: bad},
 		{name: "a value that is `null`", set: body(vectorBody(`{"metric":{},"value":[$t,null]}`)), want: bad, query: bad},
-		{name: "a value that is no text", set: body(vectorBody(`{"metric":{},"value":[$t,7]}`)), want: bad, query: bad},
+		{name: "a value that is not a string", set: body(vectorBody(`{"metric":{},"value":[$t,7]}`)), want: bad, query: bad},
 	}
 }
 
@@ -241,8 +241,8 @@ func targetRows() []response {
 	zero := func(m *prometheus.MetricQuery) { perTarget(m); m.OnEmptyZero = true }
 	const kind = prometheus.ReasonUnexpectedResultType
 	rows := []response{
-		{name: "a series for it, among others", set: body(vectorBody(other, web))},
-		{name: "two series for it", set: body(vectorBody(web, other, web)), want: prometheus.ReasonDuplicateSeries},
+		{name: "a series for the target, among others", set: body(vectorBody(other, web))},
+		{name: "two series for the target", set: body(vectorBody(web, other, web)), want: prometheus.ReasonDuplicateSeries},
 		{name: "two series for another", set: body(vectorBody(other, web, other))},
 		{name: "series for others only", set: body(vectorBody(other)), want: prometheus.ReasonNoData},
 		{name: "series for others only, `onEmpty: Zero`", set: body(vectorBody(other)), change: zero},
@@ -251,7 +251,7 @@ func targetRows() []response {
 		{name: "only series that lack a label, `onEmpty: Zero`", set: body(vectorBody(bare)), change: zero, want: prometheus.ReasonNoData},
 		{name: "no series", set: body(vectorBody()), want: prometheus.ReasonNoData},
 		{name: "no series, `onEmpty: Zero`", set: body(vectorBody()), change: zero},
-		{name: "`NaN` for it", set: body(vectorBody(nan, other)), want: scaling.ReasonInvalidValue},
+		{name: "`NaN` for the target", set: body(vectorBody(nan, other)), want: scaling.ReasonInvalidValue},
 		{name: "a scalar", set: func(s *server) { s.Scalar("7") }, want: kind, query: kind},
 	}
 	for i := range rows {
@@ -320,7 +320,7 @@ func freshnessRows() []response {
 		{name: "a greater age", set: source("60.001"), change: age, want: stale},
 		{name: "a share of `minHealthyShare`", set: source("0.8"), change: share},
 		{name: "a smaller share", set: source("0.79"), change: share, want: stale},
-		{name: "`NaN`, as of no targets", set: source("NaN"), change: share, want: unknown},
+		{name: "`NaN`, as when there are no targets", set: source("NaN"), change: share, want: unknown},
 		{name: "no series", set: func(s *server) { s.On("source").Empty() }, change: age, want: unknown},
 		{name: "a failing query", set: func(s *server) { s.On("source").Status(503) }, change: age, want: unknown},
 		{name: "`warnings`", set: func(s *server) {

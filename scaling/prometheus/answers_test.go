@@ -65,7 +65,7 @@ func TestMetricAnswers(t *testing.T) {
 	}
 	written, err := os.ReadFile(answersDoc)
 	require.NoError(t, err)
-	const head = "| sample | query | up | down | answers |\n|---|---|---|---|---|\n"
+	const head = "| sample | query | up | down | responses |\n|---|---|---|---|---|\n"
 	text, _, found := strings.Cut(string(written), head)
 	require.True(t, found)
 	text += head

@@ -89,7 +89,7 @@ func (c *CloudCredentials) validate(h *config.HTTPClientConfig) error {
 		used = append(used, "basic_auth, authorization or oauth2")
 	}
 	if len(used) > 1 {
-		errs = append(errs, fmt.Errorf("%s: an endpoint has one kind of credentials; remove it or %s", used[0], used[1]))
+		errs = append(errs, fmt.Errorf("%s: an endpoint can have only one kind of credentials; remove it or %s", used[0], used[1]))
 	}
 	return errors.Join(errs...)
 }

@@ -101,9 +101,9 @@ func decode(code int, body []byte, q *Query, subscribed func(target) bool) (*res
 	case code/100 != 2, err == nil && e.Status == "error":
 		return nil, statusError(code, e.ErrorType, explanation(body))
 	case err != nil:
-		return nil, malformed("the answer is not the JSON of the Prometheus API")
+		return nil, malformed("the response is not the JSON of the Prometheus API")
 	case e.Status != "success":
-		return nil, malformed("the answer has no status of the Prometheus API")
+		return nil, malformed("the response has no status of the Prometheus API")
 	}
 	r := &result{}
 	if e.Warnings = slices.DeleteFunc(e.Warnings, IsRemark); len(e.Warnings) > 0 {
@@ -121,7 +121,7 @@ func decode(code int, body []byte, q *Query, subscribed func(target) bool) (*res
 		r.targets = map[target]point{{}: p}
 		return r, err
 	case kind == "":
-		return nil, malformed("the answer has no result type")
+		return nil, malformed("the response has no result type")
 	}
 	return nil, &queryError{reason: ReasonUnexpectedResultType, message: fmt.Sprintf("the result type is %.20q; the query must return an instant vector", e.Data.ResultType)}
 }
@@ -131,7 +131,7 @@ func (r *result) readVector(raw json.RawMessage, q *Query, subscribed func(targe
 	list := json.NewDecoder(bytes.NewReader(raw))
 	// A null is not the empty vector of a server that found nothing.
 	if opening, err := list.Token(); err != nil || opening != json.Delim('[') {
-		return malformed("the answer has no result that is a vector")
+		return malformed("the response does not contain a vector")
 	}
 	r.targets = map[target]point{}
 	for ; list.More(); r.count++ {

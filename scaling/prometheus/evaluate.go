@@ -54,7 +54,7 @@ func (m *MetricQuery) freshness(r *result) scaling.Sample {
 	f := m.value(r, false)
 	switch {
 	case f.Reason == ReasonNoData:
-		return r.sample(scaling.Invalid, ReasonFreshnessUnknown, "the query matched no series, so nothing is known of the source (%s)", f.Reason)
+		return r.sample(scaling.Invalid, ReasonFreshnessUnknown, "the query matched no series, so the state of the source is unknown (%s)", f.Reason)
 	case f.Validity == scaling.Invalid:
 		f.Message, f.Reason = fmt.Sprintf("%s (%s)", f.Message, f.Reason), ReasonFreshnessUnknown
 	case m.MaxSourceAge > 0 && f.Value > m.MaxSourceAge.Seconds():
@@ -121,11 +121,11 @@ func (m *MetricQuery) check(r *result, p point) scaling.Sample {
 	case p.value < 0:
 		return r.sample(scaling.Invalid, scaling.ReasonInvalidValue, "the query returned a negative value; %s", mustBe)
 	case age < -MaxClockSkew:
-		return r.sample(scaling.ScaleUpOnly, ReasonFutureSample, "the sample lies more than %s ahead of the operator's clock; compare the clocks", MaxClockSkew)
+		return r.sample(scaling.ScaleUpOnly, ReasonFutureSample, "the sample is more than %s ahead of the operator's clock; compare the clocks", MaxClockSkew)
 	case age > m.MaxAge:
 		return r.sample(scaling.ScaleUpOnly, ReasonStaleSample, "the sample is older than the %s that the metric allows", m.MaxAge)
 	case r.message != "":
-		return r.sample(scaling.ScaleUpOnly, ReasonPartialResponse, "the answer may be incomplete, so nothing is scaled down; the server warns: %s", r.message)
+		return r.sample(scaling.ScaleUpOnly, ReasonPartialResponse, "the response may be incomplete, so nothing is scaled down; the server warns: %s", r.message)
 	case r.clockOffset != 0:
 		return r.sample(scaling.Valid, "", "the server's clock and the operator's differ by more than %s, which is corrected", MaxClockSkew)
 	}

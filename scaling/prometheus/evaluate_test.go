@@ -43,7 +43,7 @@ func TestABacklogIsKnownWithoutItsArrivalRateToScaleUpOnly(t *testing.T) {
 
 	server.On("arrivals").Raw(partial("20"), http.StatusOK, "application/json")
 	got := client.Sample(t.Context(), q)
-	assertScaleUpOnly(t, got, 600, prometheus.ReasonPartialResponse, `arrival rate: endpoint "main": the answer may be incomplete`)
+	assertScaleUpOnly(t, got, 600, prometheus.ReasonPartialResponse, `arrival rate: endpoint "main": the response may be incomplete`)
 	assert.InDelta(t, 20, got.ArrivalRate, 0)
 
 	server.On("arrivals").Text("NaN")

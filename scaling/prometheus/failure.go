@@ -33,7 +33,7 @@ func statusError(code int, kind apiv1.ErrorType, text string) error {
 	case code/100 == 3:
 		e.reason, e.message = ReasonRedirected, "the server redirects elsewhere, which is not followed; set the endpoint's url to the final address"
 	case code == http.StatusUnauthorized || code == http.StatusForbidden:
-		e.reason, e.message = ReasonUnauthorized, fmt.Sprintf("the server refused the operator's credentials (HTTP %d)", code)
+		e.reason, e.message = ReasonUnauthorized, fmt.Sprintf("the server rejected the operator's credentials (HTTP %d)", code)
 	case code == http.StatusTooManyRequests:
 		e.reason, e.message = ReasonRateLimited, "the server asks for fewer queries (HTTP 429)"
 	case kind == apiv1.ErrTimeout || code == http.StatusRequestTimeout:
@@ -42,9 +42,9 @@ func statusError(code int, kind apiv1.ErrorType, text string) error {
 		code/100 == 2 && (kind == apiv1.ErrBadData || kind == apiv1.ErrExec):
 		e.reason, e.message = ReasonQueryRejected, "the server rejected the query: "+problemKind(text)
 	case code/100 == 5 || code/100 == 2:
-		e.reason, e.message = ReasonServerError, fmt.Sprintf("the server failed to answer the query (HTTP %d)", code)
+		e.reason, e.message = ReasonServerError, fmt.Sprintf("the server failed to run the query (HTTP %d)", code)
 	default:
-		e.reason, e.message = ReasonUnexpectedStatus, fmt.Sprintf("the server answered with HTTP %d; does the endpoint's url lead to a Prometheus API?", code)
+		e.reason, e.message = ReasonUnexpectedStatus, fmt.Sprintf("the server responded with HTTP %d; does the endpoint's url lead to a Prometheus API?", code)
 	}
 	return e
 }
@@ -55,7 +55,7 @@ func (e *endpointClient) failure(ctx context.Context, q *Query, err error) *resu
 	switch {
 	case ok:
 	case ctx.Err() != nil:
-		known = &queryError{reason: ReasonTimeout, message: fmt.Sprintf("there was no complete answer within %s", q.timeout())}
+		known = &queryError{reason: ReasonTimeout, message: fmt.Sprintf("there was no complete response within %s", q.timeout())}
 	default:
 		known = transportError(err)
 	}

@@ -218,9 +218,9 @@ func (c *queryCheck) lookBack(n parser.Node, length, offset time.Duration, fixed
 	text := c.quote(n.PositionRange())
 	switch {
 	case slices.ContainsFunc(computed, func(d *parser.DurationExpr) bool { return d != nil }):
-		c.failf("%s has a computed duration, which most servers do not know; write it out, as in [5m] or offset 1h", text)
+		c.failf("%s has a computed duration, which most servers do not support; write it out, as in [5m] or offset 1h", text)
 	case length == 0, length < noRange, offset == math.MinInt64:
-		c.failf("%s has a range or offset that is no usable duration", text)
+		c.failf("%s has a range or offset that is not a usable duration", text)
 	case offset < 0:
 		c.failf("%s has a negative offset, but there are no samples of the future", text)
 	case fixed != nil:

@@ -56,7 +56,7 @@ func TestQueriesThatPrometheusWouldRefuseAreRefusedWithTheirPlace(t *testing.T) 
 		query string
 		want  []string
 	}{
-		"a template's own fault":        {`up{a="$target"}`, []string{"placeholder $target stands inside a string; drop the quotes, as in label=$target"}},
+		"a template's own fault":        {`up{a="$target"}`, []string{"placeholder $target is inside a string; remove the quotes, as in label=$target"}},
 		"empty":                         {"", []string{"is empty"}},
 		"an open parenthesis":           {`sum(up)) `, []string{`unexpected right parenthesis ')', at: the end`}},
 		"a wrong type":                  {`sum(rate(up))`, []string{`expected type range vector in call to function "rate", got instant vector, at: up)); ` + onlyPromQL}},
@@ -116,13 +116,13 @@ func TestWhatASelectorLooksBackIsBounded(t *testing.T) {
 			"selector up looks back 18290880000 s with its offset and subqueries; maxRangeSeconds allows 3600 s"}},
 		"a fixed time":                {`sum(up @ 1700000000)`, []string{"up @ 1700000000 is fixed to one time by @, so it never shows the load now; use offset"}},
 		"a fixed time of a subquery":  {`max_over_time(up[5m:1m] @ 0)`, []string{"up[5m:1m] @ 0 is fixed to one time by @, so it never shows the load now; use offset"}},
-		"a computed range":            {`rate(up[5m * 2])`, []string{"up[5m * 2] has a computed duration, which most servers do not know; write it out, as in [5m] or offset 1h"}},
-		"a range of the query's step": {`rate(up[step()])`, []string{"up[step()] has a computed duration, which most servers do not know; write it out, as in [5m] or offset 1h"}},
-		"a computed offset":           {`sum(up offset range())`, []string{"up offset range() has a computed duration, which most servers do not know; write it out, as in [5m] or offset 1h"}},
-		"a computed step":             {`max_over_time(up[5m:step()])`, []string{"up[5m:step()] has a computed duration, which most servers do not know; write it out, as in [5m] or offset 1h"}},
-		"an offset that is no number": {`sum(up offset NaN)`, []string{"up offset NaN has a range or offset that is no usable duration"}},
-		"a range that rounds to none": {`rate(up[1e-20])`, []string{"up[1e-20] has a range or offset that is no usable duration"}},
-		"a range past time's end":     {`rate(up[9223372036.854775807])`, []string{"up[9223372036.854775807] has a range or offset that is no usable duration"}},
+		"a computed range":            {`rate(up[5m * 2])`, []string{"up[5m * 2] has a computed duration, which most servers do not support; write it out, as in [5m] or offset 1h"}},
+		"a range of the query's step": {`rate(up[step()])`, []string{"up[step()] has a computed duration, which most servers do not support; write it out, as in [5m] or offset 1h"}},
+		"a computed offset":           {`sum(up offset range())`, []string{"up offset range() has a computed duration, which most servers do not support; write it out, as in [5m] or offset 1h"}},
+		"a computed step":             {`max_over_time(up[5m:step()])`, []string{"up[5m:step()] has a computed duration, which most servers do not support; write it out, as in [5m] or offset 1h"}},
+		"an offset that is no number": {`sum(up offset NaN)`, []string{"up offset NaN has a range or offset that is not a usable duration"}},
+		"a range that rounds to none": {`rate(up[1e-20])`, []string{"up[1e-20] has a range or offset that is not a usable duration"}},
+		"a range past time's end":     {`rate(up[9223372036.854775807])`, []string{"up[9223372036.854775807] has a range or offset that is not a usable duration"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			assert.Equal(t, tc.want, texts(t, CheckQuery(tc.query, QueryLimits{MaxRange: time.Hour})))
@@ -146,7 +146,7 @@ func TestFC10_EverySelectorMustCarryTheNamespaceWhereThatIsRequired(t *testing.T
 		"absent in one of two":          {`sum(up{namespace=$namespace}) / sum(rate(down[1m]))`, []string{"selector down[1m]" + lacks}},
 		"absent in both":                {`a + b`, []string{"selector a" + lacks, "selector b" + lacks}},
 		"a literal":                     {`sum(up{namespace="production"})`, []string{`selector up{namespace="production"}` + lacks}},
-		"a literal of the sample value": {`sum(up{namespace="$namespace "})`, []string{"placeholder $namespace stands inside a string; drop the quotes, as in label=$namespace"}},
+		"a literal of the sample value": {`sum(up{namespace="$namespace "})`, []string{"placeholder $namespace is inside a string; remove the quotes, as in label=$namespace"}},
 		"a regular expression":          {`sum(up{namespace=~".*"})`, []string{`selector up{namespace=~".*"}` + lacks}},
 		"an inequality":                 {`sum(up{namespace!=$namespace})`, []string{"selector up{namespace!=$namespace}" + lacks}},
 		"another label":                 {`sum(up{exported_namespace=$namespace})`, []string{"selector up{exported_namespace=$namespace}" + lacks}},
@@ -173,7 +173,7 @@ func TestTheNamespaceIsKnownByItsPlaceholderAndNotByAValue(t *testing.T) {
 	}
 	got := texts(t, CheckQuery(`sum(a{namespace="\x24namespace"})`, QueryLimits{RequireNamespaceMatcher: true}))
 	require.Len(t, got, 1)
-	assert.Contains(t, got[0], "placeholder $namespace stands inside a string")
+	assert.Contains(t, got[0], "placeholder $namespace is inside a string")
 }
 
 func TestAParameterIsAPlaceholderOnlyWhereItIsDeclared(t *testing.T) {

@@ -28,7 +28,7 @@ const (
 	// scale up.
 	ReasonPartialResponse = "PartialResponse"
 
-	// ReasonTimeout: there was no complete answer within the query's timeout, the server gave up the
+	// ReasonTimeout: there was no complete response within the query's timeout, the server gave up the
 	// query, or the query waits for slow ones.
 	ReasonTimeout = "Timeout"
 	// ReasonUnreachable: no connection, or it broke before the answer was whole.

@@ -91,7 +91,7 @@ func readBody(resp *http.Response, limit int64) (body []byte, err error) {
 		size = int64(len(body))
 	}
 	if err == nil && size > limit && resp.StatusCode/100 == 2 { // an error is known by its status
-		err = &queryError{reason: ReasonResponseTooLarge, message: fmt.Sprintf("the answer is larger than %d bytes", limit)}
+		err = &queryError{reason: ReasonResponseTooLarge, message: fmt.Sprintf("the response is larger than %d bytes", limit)}
 	}
 	return body, err
 }

@@ -93,7 +93,7 @@ func splitTemplate(template string, parameters []string) ([]part, error) {
 	for rest := template; rest != ""; {
 		text := token.FindString(rest)
 		if text == "" {
-			return nil, fmt.Errorf("query: `%s` begins no placeholder and no complete string", shorten(rest, maxQuoted))
+			return nil, fmt.Errorf("query: `%s` is neither a placeholder nor a complete string", shorten(rest, maxQuoted))
 		}
 		p := part{kinds[text[0]], text}
 		if err := p.check(before, known); err != nil {
@@ -119,7 +119,7 @@ func (p part) check(before string, known []string) error {
 	case literal:
 		for _, found := range quotedName.FindAllStringSubmatch(unquote(p.text), -1) {
 			if slices.Contains(known, found[1]) {
-				return fmt.Errorf("placeholder $%[1]s stands inside a string; drop the quotes, as in label=$%[1]s", found[1])
+				return fmt.Errorf("placeholder $%[1]s is inside a string; remove the quotes, as in label=$%[1]s", found[1])
 			}
 		}
 	case code, comment:

@@ -18,9 +18,9 @@ func TestTheTimesOfSchedulesArePartOfTheValidation(t *testing.T) {
 		"a zone":      {func(a *v1alpha1.AutoScaler) { a.Spec.Schedules[0].TimeZone = "Europe/Berlin" }, nil},
 		"a bad start": {func(a *v1alpha1.AutoScaler) { a.Spec.Schedules[1].Start = "@daily" }, []string{`spec.schedules[1].start: Invalid value: "@daily": parser does not accept descriptors`}},
 		"a day of no year": {func(a *v1alpha1.AutoScaler) { a.Spec.Schedules[1].Start = "0 0 30 2 *" }, []string{
-			`spec.schedules[1].start: Invalid value: "0 0 30 2 *": has a day that no year has, so the schedule would never start`}},
+			`spec.schedules[1].start: Invalid value: "0 0 30 2 *": names a date that does not exist, so the schedule would never start`}},
 		"a bad zone": {func(a *v1alpha1.AutoScaler) { a.Spec.Schedules[0].TimeZone = "Berlin" }, []string{
-			`spec.schedules[0].timeZone: Invalid value: "Berlin": is no time zone of the IANA database, such as "Europe/Berlin" or "UTC"`}},
+			`spec.schedules[0].timeZone: Invalid value: "Berlin": is not a time zone of the IANA database, such as "Europe/Berlin" or "UTC"`}},
 		"all of them, after what else is wrong": {func(a *v1alpha1.AutoScaler) {
 			a.Spec.MaxReplicas = 1001
 			a.Spec.Schedules[0].Start, a.Spec.Schedules[0].TimeZone, a.Spec.Schedules[1].Start = "x", "y", "z"

@@ -22,10 +22,10 @@ func ValidateMetricProfile(p *v1alpha1.MetricProfile) field.ErrorList {
 	path, s := field.NewPath("spec"), &p.Spec
 	if s.Series == v1alpha1.SeriesPerTarget && s.RequireNamespaceMatcher {
 		errs = append(errs, field.Invalid(path.Child("requireNamespaceMatcher"), true,
-			"a query of series PerTarget is for all namespaces and can have no namespace=$namespace; leave this out: an AutoScaler gets only the series of its own namespace and workload"))
+			"a query with series PerTarget covers all namespaces and cannot contain namespace=$namespace; remove this field, because each AutoScaler gets only the series of its own namespace and workload"))
 	}
 	if s.Series != v1alpha1.SeriesPerTarget && s.MaxSeries != 0 {
-		errs = append(errs, field.Forbidden(path.Child("maxSeries"), "is for series PerTarget; leave it out: any other result has one series"))
+		errs = append(errs, field.Forbidden(path.Child("maxSeries"), "applies only to series PerTarget; remove it, because any other query returns one series"))
 	}
 	for i := range s.Parameters {
 		errs = append(errs, patternErrors(path.Child("parameters").Index(i), &s.Parameters[i])...)
@@ -76,7 +76,7 @@ func patternErrors(path *field.Path, p *v1alpha1.ProfileParameter) field.ErrorLi
 		_, err = wholeValue(p.Pattern)
 	}
 	if err != nil {
-		return field.ErrorList{field.Invalid(path.Child("pattern"), p.Pattern, fmt.Sprintf("is no regular expression (RE2): %v", err))}
+		return field.ErrorList{field.Invalid(path.Child("pattern"), p.Pattern, fmt.Sprintf("is not a valid regular expression (RE2): %v", err))}
 	}
 	if p.Default != "" && !allows(p, string(p.Default)) {
 		return field.ErrorList{field.Invalid(path.Child("default"), p.Default, rule(p))}

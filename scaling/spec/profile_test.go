@@ -55,9 +55,9 @@ func TestAProfilesQueryIsPartOfItsValidation(t *testing.T) {
 		}, nil},
 		"a parameter whose query cannot be read": {func(s *v1alpha1.MetricProfileSpec) {
 			s.Query, s.Parameters = `sum(up{queue="$queue"})`, []v1alpha1.ProfileParameter{{Name: "queue", Pattern: "a"}}
-		}, []string{"spec.query: placeholder $queue stands inside a string"}},
-		"a bound of series where one is asked for": {func(s *v1alpha1.MetricProfileSpec) { s.MaxSeries = 5 }, []string{"spec.maxSeries: leave it out"}},
-		"the same, in as many words":               {func(s *v1alpha1.MetricProfileSpec) { s.Series, s.MaxSeries = v1alpha1.SeriesSingle, 5 }, []string{"spec.maxSeries: leave it out"}},
+		}, []string{"spec.query: placeholder $queue is inside a string"}},
+		"a bound of series where one is asked for": {func(s *v1alpha1.MetricProfileSpec) { s.MaxSeries = 5 }, []string{"spec.maxSeries: remove it"}},
+		"the same, in as many words":               {func(s *v1alpha1.MetricProfileSpec) { s.Series, s.MaxSeries = v1alpha1.SeriesSingle, 5 }, []string{"spec.maxSeries: remove it"}},
 		"a bound of series where many are": {func(s *v1alpha1.MetricProfileSpec) {
 			s.Series, s.Query, s.MaxSeries = v1alpha1.SeriesPerTarget, "sum by (namespace, deployment) (up)", 5
 		}, nil},
@@ -74,7 +74,7 @@ func TestAProfilesQueryIsPartOfItsValidation(t *testing.T) {
 		}, []string{"spec.freshness.query: $namespace has no value in a query for all targets"}},
 		"a namespace matcher where none can be": {func(s *v1alpha1.MetricProfileSpec) {
 			s.Series, s.Query, s.RequireNamespaceMatcher = v1alpha1.SeriesPerTarget, "sum by (namespace, deployment) (up)", true
-		}, []string{"spec.requireNamespaceMatcher: can have no namespace=$namespace; leave this out"}},
+		}, []string{"spec.requireNamespaceMatcher: cannot contain namespace=$namespace; remove this field"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := builders.MakeMetricProfile("total").Obj()

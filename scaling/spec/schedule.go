@@ -115,7 +115,7 @@ func parseStart(text string) (cron.Schedule, error) {
 	}
 	start, err := cronFields.Parse(text)
 	if err == nil && start.Next(leapYear).IsZero() {
-		err = errors.New("has a day that no year has, so the schedule would never start")
+		err = errors.New("names a date that does not exist, so the schedule would never start")
 	}
 	return start, err
 }
@@ -125,5 +125,5 @@ func loadZone(name string) (*time.Location, error) {
 	if zone, err := time.LoadLocation(name); err == nil && name != "Local" {
 		return zone, nil
 	}
-	return time.UTC, errors.New(`is no time zone of the IANA database, such as "Europe/Berlin" or "UTC"`)
+	return time.UTC, errors.New(`is not a time zone of the IANA database, such as "Europe/Berlin" or "UTC"`)
 }

@@ -199,8 +199,8 @@ func TestStartsAreThoseOfACronJob(t *testing.T) {
 		"0 8 * * ,,":                 "has an empty field",
 		"60 8 * * *":                 "above maximum (59)",
 		"0 0 * * 7":                  "above maximum (6)",
-		"0 0 30 2 *":                 "no year has",
-		"0 0 31 4,6,9,11 *":          "no year has",
+		"0 0 30 2 *":                 "does not exist",
+		"0 0 31 4,6,9,11 *":          "does not exist",
 		"59/" + strconv.Itoa(math.MaxInt) + " * * * *": "",
 		"0\t8  * * MON-fri":                            "",
 		"? ?/15 ? feb 0,6":                             "",
@@ -219,7 +219,7 @@ func TestStartsAreThoseOfACronJob(t *testing.T) {
 func TestOnlyZonesOfTheDatabaseAreKnown(t *testing.T) {
 	for _, name := range []string{"Local", "../../etc/passwd", "/etc/localtime", "Europe", "CET+1", "Mars/Olympus", "+01:00"} {
 		_, err := loadZone(name)
-		assert.ErrorContains(t, err, "is no time zone of the IANA database", name)
+		assert.ErrorContains(t, err, "is not a time zone of the IANA database", name)
 	}
 }
 

@@ -151,7 +151,7 @@ func TestEveryQuestionHasARow(t *testing.T) {
 		"Is a policy too tight, or capacity short?",
 		"Does a restart affect safety?",
 		"What does it cost: API requests, memory, GC?",
-		"Do admissions pass?",
+		"Is admission working?",
 		"What would the dry runs do?",
 	}, rows)
 }

@@ -40,7 +40,7 @@ var template = regexp.MustCompile(`\{\{[^}]*\}\}`)
 func alertsTable(t *testing.T) string {
 	t.Helper()
 	var b strings.Builder
-	b.WriteString("| alert | severity | after | what follows |\n|---|---|---|---|\n")
+	b.WriteString("| alert | severity | after | impact |\n|---|---|---|---|\n")
 	for _, a := range alerts(t) {
 		description := strings.TrimSpace(template.ReplaceAllString(a.Annotations["description"], "…"))
 		fmt.Fprintf(&b, "| [%s](runbooks.md#%s) | %s | %s | %s |\n", a.Name, strings.ToLower(a.Name), a.Labels["severity"], a.For, description)

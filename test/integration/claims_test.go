@@ -271,7 +271,7 @@ func TestFC38_AKindThatCannotBeLookedUpIsToldAndStopsNoOwner(t *testing.T) {
 	h.metrics.Value(900)
 
 	message := h.requireCondition(h.poll(), v1alpha1.ConditionBound, metav1.ConditionTrue, v1alpha1.ReasonManagersUnknown)
-	assert.Contains(t, message, "other replica managers cannot be looked for")
+	assert.Contains(t, message, "other replica managers cannot be listed")
 	assert.Equal(t, int32(9), h.replicas())
 	assert.Len(t, h.events.take(v1alpha1.ReasonManagersUnknown), 1)
 

@@ -288,12 +288,12 @@ func TestAScheduleIsInForceInTimeAndGoesAfterIt(t *testing.T) {
 			assert.Equal(t, tc.during, h.replicas())
 			assert.Equal(t, []string{"sale"}, a.Status.LastDecision.Schedules)
 			assert.Equal(t, string(tc.schedule.Freeze), a.Status.LastDecision.Freeze)
-			assert.Equal(t, []string{"Normal Scheduled in force by schedule: sale"}, h.events.take("Scheduled"))
+			assert.Equal(t, []string{"Normal Scheduled active schedules: sale"}, h.events.take("Scheduled"))
 
 			h.advance(2 * time.Minute)
 			assert.Empty(t, h.poll().Status.LastDecision.Schedules)
 			assert.Equal(t, tc.after, h.replicas())
-			assert.Equal(t, []string{"Normal Scheduled no schedule is in force any more"}, h.events.take("Scheduled"))
+			assert.Equal(t, []string{"Normal Scheduled no schedule is active any more"}, h.events.take("Scheduled"))
 		})
 	}
 }

@@ -97,7 +97,7 @@ func compile(index int, c Config) (*rule, error) {
 	problems := validation.IsDNS1123Label(c.Name)
 	refuse(len(problems) > 0, "name: %s", strings.Join(problems, "; "))
 	refuse(c.Action != Deny && c.Action != Warn, "action: is %q, must be %s or %s", c.Action, Deny, Warn)
-	refuse(!fieldPath.MatchString(c.Field), "field: is %q, must be a path in spec or metadata, as spec.maxReplicas", c.Field)
+	refuse(!fieldPath.MatchString(c.Field), "field: is %q, must be a path in spec or metadata, such as spec.maxReplicas", c.Field)
 	refuse(strings.TrimSpace(c.Message) == "" && c.MessageExpression == "", "message: a message or a messageExpression is required")
 	refuse(len(c.Message) > maxMessageBytes, "message: has %d bytes, the maximum is %d", len(c.Message), maxMessageBytes)
 	r := &rule{Config: c, index: index}

@@ -59,9 +59,9 @@ func (s *Set) Check(ctx context.Context, in Input) (field.ErrorList, []string) {
 		case r.Action == Warn:
 			warnings = append(warnings, r.Field+": "+message)
 		case onlyStops:
-			warnings = append(warnings, r.Field+": "+message+" (allowed, because pauses and dry runs always are)")
+			warnings = append(warnings, r.Field+": "+message+" (admitted, because pauses and dry runs are never denied)")
 		case in.OldObject != nil && !hasNewTarget && r.readsNoChange(e.vars):
-			warnings = append(warnings, r.Field+": "+message+" (allowed, because it was so before)")
+			warnings = append(warnings, r.Field+": "+message+" (admitted, because the stored object already violates the rule)")
 		default:
 			errs = append(errs, field.Forbidden(field.NewPath(r.Field), message))
 		}

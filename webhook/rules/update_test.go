@@ -47,7 +47,7 @@ func TestAnUpdateIsDeniedOnlyForWhatItChanges(t *testing.T) {
 			}
 			assert.Empty(t, errs)
 			require.Len(t, warnings, 1)
-			assert.Contains(t, warnings[0], "because it was so before")
+			assert.Contains(t, warnings[0], "because the stored object already violates the rule")
 		})
 	}
 }
@@ -189,7 +189,7 @@ func TestWhoOnlyPausesOrMakesADryRunIsNeverDenied(t *testing.T) {
 				errs, warnings := newSet(t, deny(expression)).Check(t.Context(), updated(tc.old, tc.now))
 				assert.Empty(t, errs, what)
 				require.Len(t, warnings, 1, what)
-				assert.Contains(t, warnings[0], "because pauses and dry runs always are", what)
+				assert.Contains(t, warnings[0], "because pauses and dry runs are never denied", what)
 			}
 		})
 	}

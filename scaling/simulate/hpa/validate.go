@@ -81,7 +81,7 @@ func validateMetric(at *field.Path, m *autoscalingv2.MetricSpec) field.ErrorList
 	} {
 		switch {
 		case other.name == source && !other.given:
-			return append(errs, field.Required(at.Child(source), "the type asks for it"))
+			return append(errs, field.Required(at.Child(source), "the type requires it"))
 		case other.name != source && other.given:
 			errs = append(errs, field.Forbidden(at.Child(other.name), "only "+source+" may be there with this type"))
 		}
@@ -118,7 +118,7 @@ func validateTarget(at *field.Path, t *autoscalingv2.MetricTarget) field.ErrorLi
 	}
 	switch most := resource.NewMilliQuantity(math.MaxInt64, resource.DecimalSI); {
 	case t.AverageValue == nil:
-		errs = append(errs, field.Required(at.Child("averageValue"), "the type asks for it"))
+		errs = append(errs, field.Required(at.Child("averageValue"), "the type requires it"))
 	case t.AverageValue.Sign() <= 0 || t.AverageValue.Cmp(*most) >= 0:
 		errs = append(errs, field.Invalid(at.Child("averageValue"), t.AverageValue.String(), "must be above 0, and less than "+most.String()))
 	}

@@ -1,4 +1,4 @@
-# expect: spec.maxSeries: Forbidden: is for series PerTarget; leave it out: any other result has one series
+# expect: spec.maxSeries: Forbidden: applies only to series PerTarget; remove it, because any other query returns one series
 apiVersion: autoscale.example.com/v1alpha1
 kind: MetricProfile
 metadata:

@@ -1,4 +1,4 @@
-# expect: spec.query: Invalid value: query: placeholder $queue stands inside a string; drop the quotes, as in label=$queue
+# expect: spec.query: Invalid value: query: placeholder $queue is inside a string; remove the quotes, as in label=$queue
 apiVersion: autoscale.example.com/v1alpha1
 kind: MetricProfile
 metadata:

@@ -1,4 +1,4 @@
-# expect: spec.parameters[0].pattern: Invalid value: "[a-z": is no regular expression (RE2): error parsing regexp: missing closing ]: `[a-z`
+# expect: spec.parameters[0].pattern: Invalid value: "[a-z": is not a valid regular expression (RE2): error parsing regexp: missing closing ]: `[a-z`
 apiVersion: autoscale.example.com/v1alpha1
 kind: MetricProfile
 metadata:

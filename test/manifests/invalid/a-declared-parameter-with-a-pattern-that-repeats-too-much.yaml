@@ -1,4 +1,4 @@
-# expect: spec.parameters[0].pattern: Invalid value: "[ab]{900}[cd]{900}[ef]{900}": is no regular expression (RE2): its repetitions, such as {900}, add up to more than 1000
+# expect: spec.parameters[0].pattern: Invalid value: "[ab]{900}[cd]{900}[ef]{900}": is not a valid regular expression (RE2): its repetitions, such as {900}, add up to more than 1000
 apiVersion: autoscale.example.com/v1alpha1
 kind: MetricProfile
 metadata:

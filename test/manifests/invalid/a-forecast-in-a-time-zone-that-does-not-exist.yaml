@@ -1,5 +1,5 @@
 # given: deployment, profile
-# expect: spec.forecast.timeZone: Invalid value: "Mars/Olympus": is no time zone of the IANA database, such as "Europe/Berlin" or "UTC"
+# expect: spec.forecast.timeZone: Invalid value: "Mars/Olympus": is not a time zone of the IANA database, such as "Europe/Berlin" or "UTC"
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

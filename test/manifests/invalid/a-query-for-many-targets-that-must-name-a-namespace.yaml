@@ -1,4 +1,4 @@
-# expect: spec.requireNamespaceMatcher: Invalid value: true: a query of series PerTarget is for all namespaces and can have no namespace=$namespace; leave this out: an AutoScaler gets only the series of its own namespace and workload
+# expect: spec.requireNamespaceMatcher: Invalid value: true: a query with series PerTarget covers all namespaces and cannot contain namespace=$namespace; remove this field, because each AutoScaler gets only the series of its own namespace and workload
 apiVersion: autoscale.example.com/v1alpha1
 kind: MetricProfile
 metadata:

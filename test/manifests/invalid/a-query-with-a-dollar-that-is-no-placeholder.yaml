@@ -1,4 +1,4 @@
-# expect: spec.query: Invalid value: query: `$})` begins no placeholder and no complete string
+# expect: spec.query: Invalid value: query: `$})` is neither a placeholder nor a complete string
 apiVersion: autoscale.example.com/v1alpha1
 kind: MetricProfile
 metadata:

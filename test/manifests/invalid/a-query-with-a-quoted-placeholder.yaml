@@ -1,4 +1,4 @@
-# expect: spec.query: Invalid value: query: placeholder $namespace stands inside a string; drop the quotes, as in label=$namespace
+# expect: spec.query: Invalid value: query: placeholder $namespace is inside a string; remove the quotes, as in label=$namespace
 apiVersion: autoscale.example.com/v1alpha1
 kind: MetricProfile
 metadata:

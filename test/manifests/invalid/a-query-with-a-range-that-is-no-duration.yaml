@@ -1,4 +1,4 @@
-# expect: spec.query: Invalid value: query: up offset NaN has a range or offset that is no usable duration
+# expect: spec.query: Invalid value: query: up offset NaN has a range or offset that is not a usable duration
 apiVersion: autoscale.example.com/v1alpha1
 kind: MetricProfile
 metadata:

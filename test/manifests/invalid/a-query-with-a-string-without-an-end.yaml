@@ -1,4 +1,4 @@
-# expect: spec.query: Invalid value: query: `"b})` begins no placeholder and no complete string
+# expect: spec.query: Invalid value: query: `"b})` is neither a placeholder nor a complete string
 apiVersion: autoscale.example.com/v1alpha1
 kind: MetricProfile
 metadata:

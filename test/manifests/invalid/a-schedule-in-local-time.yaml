@@ -1,5 +1,5 @@
 # given: deployment, profile
-# expect: spec.schedules[0].timeZone: Invalid value: "Local": is no time zone of the IANA database, such as "Europe/Berlin" or "UTC"
+# expect: spec.schedules[0].timeZone: Invalid value: "Local": is not a time zone of the IANA database, such as "Europe/Berlin" or "UTC"
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

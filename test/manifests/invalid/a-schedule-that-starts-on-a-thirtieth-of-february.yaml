@@ -1,5 +1,5 @@
 # given: deployment, profile
-# expect: spec.schedules[0].start: Invalid value: "0 8 30 2 *": has a day that no year has, so the schedule would never start
+# expect: spec.schedules[0].start: Invalid value: "0 8 30 2 *": names a date that does not exist, so the schedule would never start
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

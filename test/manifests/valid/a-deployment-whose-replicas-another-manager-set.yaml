@@ -1,5 +1,5 @@
 # given: profile
-# warn: spec.targetRef.name: spec.replicas of Deployment "web" was last set by corpus; if a manifest sets it, remove it there
+# warn: spec.targetRef.name: spec.replicas of Deployment "web" was last set by corpus; if your manifest sets this field, remove it
 apiVersion: apps/v1
 kind: Deployment
 metadata:

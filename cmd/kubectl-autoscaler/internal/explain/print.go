@@ -14,6 +14,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/human"
 	"example.com/platform/autoscale-operator/scaling"
 )
 
@@ -23,10 +24,10 @@ func (v *View) print(w io.Writer, now time.Time, c cli.Color) {
 	v.printZero(w, c)
 	v.printOwner(w, c)
 	if s := v.Shadow; s != nil {
-		fmt.Fprintf(w, "Dry run     it would have %d replicas (%+d)\n", s.Replicas, s.Divergence)
+		fmt.Fprintf(w, "Dry run     it would have %s (%+d)\n", human.Count(int(s.Replicas), "replica"), s.Divergence)
 	}
 	if f := v.Forecast; f != nil && f.Replicas > 0 {
-		fmt.Fprintf(w, "Forecast    %d replicas within %d s; %s\n", f.Replicas, f.LookaheadSeconds, cli.Escape(f.Reason))
+		fmt.Fprintf(w, "Forecast    %s within %d s; %s\n", human.Count(int(f.Replicas), "replica"), f.LookaheadSeconds, cli.Escape(f.Reason))
 	} else if f != nil && f.Days > 0 { // otherwise the condition ForecastUseful has the reason
 		fmt.Fprintf(w, "Forecast    no additional replicas within %d s\n", f.LookaheadSeconds)
 	}

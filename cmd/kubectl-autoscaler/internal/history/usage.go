@@ -57,7 +57,7 @@ func DescribeLoad(m *v1alpha1.MetricSpec) string {
 	case m.SourceTarget().Type == v1alpha1.TargetValue:
 		return "the metric's value multiplied by the number of ready pods"
 	}
-	return "the metric's value"
+	return "the metric's total value, not its average per pod"
 }
 
 // TargetOf returns a metric's target as it is written, in the unit of its load.

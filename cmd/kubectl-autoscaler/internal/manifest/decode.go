@@ -73,7 +73,7 @@ func parse(text []byte) (*yamlnode.Node, error) {
 	}
 	switch err := decoder.Decode(&more); {
 	case err == nil:
-		return nil, fmt.Errorf("line %d: another document begins; separate them by a line of ---", more.Line)
+		return nil, fmt.Errorf("line %d: another document begins; separate documents with a line of ---", more.Line)
 	case !errors.Is(err, io.EOF):
 		return nil, err
 	}

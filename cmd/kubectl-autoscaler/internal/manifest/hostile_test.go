@@ -48,7 +48,7 @@ func TestHostileInputEndsInAnErrorWithItsPlace(t *testing.T) {
 		"half a letter":              {head + "data: \xc3\x28\n", "stdin:1:1", "invalid YAML"},
 		"a tab":                      {head + "metadata:\n\tname: a\n", "stdin:4:1", "line 4 is indented by a tab"},
 		"a template":                 {"---\n" + head + "metadata:\n  name: {{ .Values.name }}\n", "stdin:5:10", "render templates first"},
-		"a separator that is more":   {head + "--- !tag\na: 1\n", "stdin:4:1", "nothing but a comment may follow"},
+		"a separator that is more":   {head + "--- !tag\na: 1\n", "stdin:4:1", "may contain only a comment"},
 		"an end and more":            {head + "...\nmore: 1\n", "stdin:3:1", "did not find expected <document start>"},
 		"a list at the top":          {"- a\n- b\n", "stdin:1:1", "not a Kubernetes object"},
 		"a text at the top":          {"\n\nhello\n", "stdin:3:1", "not a Kubernetes object"},

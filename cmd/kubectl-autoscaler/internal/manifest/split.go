@@ -50,7 +50,7 @@ func (s *splitter) next() (chunk, error) {
 		}
 		if rest, separates := bytes.CutPrefix(part, []byte("---")); atStart && separates {
 			if rest = bytes.TrimSpace(rest); len(rest) > 0 && rest[0] != '#' {
-				s.separatorError = "a line that begins with --- separates documents; nothing but a comment may follow in it"
+				s.separatorError = "a line that begins with --- separates documents, and may contain only a comment after that"
 			}
 			return c, s.skipLine(ends)
 		}

@@ -50,7 +50,7 @@ func (o *options) readInput(ctx context.Context) (*input, error) {
 	}
 	namespace := chosen.Object.GetNamespace()
 	if namespace != "" && o.namespace != "" && namespace != o.namespace {
-		return nil, fmt.Errorf("the AutoScaler is in namespace %q, but --namespace is %q; leave one of them out", namespace, o.namespace)
+		return nil, fmt.Errorf("the AutoScaler is in namespace %q, but --namespace is %q; remove one of the two", namespace, o.namespace)
 	}
 	s.lacksNamespace = namespace == "" && o.namespace == ""
 	if s.autoscaler, s.profiles, err = s.platform.Prepare(chosen, given.profiles); err != nil {

@@ -127,7 +127,7 @@ func noteMetricsAPIs(i *item, a *v1alpha1.AutoScaler) {
 		source := a.Spec.Metrics[n].SourceType()
 		if key := (v1alpha1.MetricsAPIs{}).MissingFor(source); key != "" {
 			i.addFinding(LevelNote, RuleAdmission, fmt.Sprintf("spec.metrics[%d]", n),
-				fmt.Sprintf("a metric of type %s needs config.%s in the chart's values; pass them with --config to check that", source, key))
+				fmt.Sprintf("a metric of type %s needs config.%s in the chart's values; pass the values with --config to check this", source, key))
 		}
 	}
 }

@@ -85,14 +85,14 @@ func (c *checker) checkSchema(ctx context.Context, d *manifest.Document) *item {
 	for _, path := range unknown {
 		i.addFinding(LevelError, RuleFields, path, fmt.Sprintf("unknown field %q", path))
 		if ours, found := hpaFields[path]; found && i.Kind == autoScalerKind {
-			i.addFinding(LevelNote, RuleFields, path, "this is a field of an HPA; an AutoScaler has "+ours)
+			i.addFinding(LevelNote, RuleFields, path, "this is a field of an HPA; in an AutoScaler, use "+ours)
 		}
 	}
 	if err != nil {
 		return i
 	}
 	if n := countValues(i.object.Object["spec"]); n > maxValues {
-		i.addFinding(LevelError, RuleSchema, "spec", fmt.Sprintf("it has %d fields and items; a valid object has far fewer than %d, so they were not checked", n, maxValues))
+		i.addFinding(LevelError, RuleSchema, "spec", fmt.Sprintf("the spec has %d fields and items, and was not checked; a valid one has far fewer than %d", n, maxValues))
 		return i
 	}
 	c.mutate(ctx, i)

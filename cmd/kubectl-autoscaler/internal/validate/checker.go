@@ -170,7 +170,7 @@ func (c *checker) setDefaultNamespace(d *manifest.Document, gk schema.GroupKind)
 // checkNamespace rejects an object whose namespace differs from --namespace, as kubectl does.
 func (c *checker) checkNamespace(i *item) {
 	if namespace := i.Object.GetNamespace(); c.explicitNamespace != "" && namespace != "" && namespace != c.explicitNamespace && i.Object.GetKind() != metricProfileKind {
-		i.addFinding(LevelError, RuleSet, "metadata.namespace", fmt.Sprintf("the object is in namespace %q, but --namespace is %q; leave one of them out", namespace, c.explicitNamespace))
+		i.addFinding(LevelError, RuleSet, "metadata.namespace", fmt.Sprintf("the object is in namespace %q, but --namespace is %q; remove one of the two", namespace, c.explicitNamespace))
 	}
 }
 

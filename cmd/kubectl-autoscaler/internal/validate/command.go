@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/human"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/installation"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/kube"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/kustomize"
@@ -132,7 +133,7 @@ func (o *options) run(ctx context.Context, streams cli.Streams) error {
 		return fmt.Errorf("write the report: %w", err)
 	}
 	if n := report.countUnreadable(); n > 0 {
-		failed = errors.Join(failed, fmt.Errorf("%s could not be read as manifests; see the report", pluralize(n, "document")))
+		failed = errors.Join(failed, fmt.Errorf("%s could not be read as manifests; see the report", human.Count(n, "document")))
 	}
 	switch {
 	case failed != nil:
@@ -163,7 +164,7 @@ func (o *options) validate(ctx context.Context, streams cli.Streams) (*Report, e
 		return nil, err
 	}
 	if set.Empty() {
-		return nil, fmt.Errorf("no objects were read from %s; did the command before the pipe fail?", strings.Join(o.files, ", "))
+		return nil, fmt.Errorf("no objects were read from %s; check the command before the pipe", strings.Join(o.files, ", "))
 	}
 	builds, err := kustomize.Render(ctx, source, set)
 	if err != nil {

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/human"
 )
 
 var writers = map[string]func(io.Writer, *Report) error{
@@ -18,22 +19,15 @@ var writers = map[string]func(io.Writer, *Report) error{
 func formats() []string { return slices.Sorted(maps.Keys(writers)) }
 
 func (r *Report) summary() string {
-	read := fmt.Sprintf("%s checked in %s, %d of other kinds", pluralize(r.Checked, "object"), pluralize(r.Files, "file"), r.Ignored)
+	read := fmt.Sprintf("%s checked in %s, %d of other kinds", human.Count(r.Checked, "object"), human.Count(r.Files, "file"), r.Ignored)
 	if r.Rendered > 0 {
-		read += ", " + pluralize(r.Rendered, "kustomization") + " rendered"
+		read += ", " + human.Count(r.Rendered, "kustomization") + " rendered"
 	}
 	if r.Skipped > 0 {
-		read += ", " + pluralize(r.Skipped, "file") + " skipped"
+		read += ", " + human.Count(r.Skipped, "file") + " skipped"
 	}
 	return fmt.Sprintf("%s: %s, %s, %s", read,
-		pluralize(r.count(LevelError), "error"), pluralize(r.count(LevelWarning), "warning"), pluralize(r.count(LevelNote), "note"))
-}
-
-func pluralize(n int, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return fmt.Sprintf("%d %ss", n, what)
+		human.Count(r.count(LevelError), "error"), human.Count(r.count(LevelWarning), "warning"), human.Count(r.count(LevelNote), "note"))
 }
 
 func writeText(out io.Writer, r *Report) error {

@@ -105,7 +105,7 @@ func TestExitCodes(t *testing.T) {
 		"a file that is not readable":       {[]string{"-f", `"a,b.yaml"`, "-f", "broken.txt"}, cli.ExitError, "1 document could not be read"},
 		"a file that is not there":          {[]string{"-f", "none.yaml"}, cli.ExitError, "1 document could not be read"},
 		"files with commas":                 {[]string{"-f", "second.yaml,none.yaml"}, cli.ExitError, "1 document could not be read"},
-		"an empty file":                     {[]string{"-f", "empty.txt"}, cli.ExitError, "no objects were read from empty.txt; did the command before the pipe fail?"},
+		"an empty file":                     {[]string{"-f", "empty.txt"}, cli.ExitError, "no objects were read from empty.txt; check the command before the pipe"},
 		"a list of nothing":                 {[]string{"-f", "list.txt"}, cli.ExitOK, ""},
 		"no file":                           {nil, cli.ExitError, "nothing to validate"},
 		"a file without its flag":           {[]string{"web.yaml"}, cli.ExitError, "error: \"web.yaml\": name files and folders with -f\n"},

@@ -35,7 +35,7 @@ func (i *item) excusePlaceholders() bool {
 			placeholder = findPlaceholder(f.Message) // errors of labels name the map
 		}
 		if placeholder != "" {
-			f.Level, f.Message = LevelNote, "the value has the variable "+placeholder+", so the object was checked only in part; to check all of it, pipe the substituted manifest to -f -"
+			f.Level, f.Message = LevelNote, "the value contains the variable "+placeholder+", so the object was only partly checked; to check all of it, pipe the substituted manifest to -f -"
 			excused = append(excused, f.Field)
 		}
 	}

@@ -114,7 +114,7 @@ func TestRepository(t *testing.T) {
 		},
 		"notes a variable of Flux and reports other errors": {
 			tree{"a/web.yaml": webWith("20", "${MAX}\n  minReplicas: 2\n  onHold: true")}, nil,
-			outcome{cli.ExitFound, []string{"a/web.yaml:6: note: AutoScaler default/web: spec.maxReplicas: the value has the variable ${MAX}", `unknown field "spec.onHold"`}},
+			outcome{cli.ExitFound, []string{"a/web.yaml:6: note: AutoScaler default/web: spec.maxReplicas: the value contains the variable ${MAX}", `unknown field "spec.onHold"`}},
 		},
 		"leaves out what is excluded": {
 			tree{"a/testdata/x.yaml": maxPatch(1), "docs/v1/bad/x.yaml": maxPatch(1), "b/x.draft.yaml": maxPatch(1), "c/x.yaml": maxPatch(1), "d/c/x.yaml": ownType + "["},
@@ -133,7 +133,7 @@ func TestRepository(t *testing.T) {
 		},
 		"does not hold a guessed namespace against a profile": {
 			tree{"a/web.yaml": strings.Replace(autoscaler("web", "web"), ", namespace: production", "", 1) + "---\n" + webDeployment, "load.yaml": profile, "values.yaml": "config: {}"},
-			[]string{"--config", "values.yaml"}, outcome{0, []string{`the object has no namespace, so whether MetricProfile "load" allows it was not checked`}},
+			[]string{"--config", "values.yaml"}, outcome{0, []string{`the object has no namespace, so the allowedNamespaces of MetricProfile "load" were not checked`}},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -172,7 +172,7 @@ func TestHPAFields(t *testing.T) {
 	} {
 		t.Run("names the counterpart of "+text, func(t *testing.T) {
 			enter(t, tree{"web.yaml": webCPU + "  " + text + "\n---\n" + webDeployment})
-			outcome{cli.ExitFound, []string{"unknown field", "this is a field of an HPA; an AutoScaler has " + want}}.check(t)
+			outcome{cli.ExitFound, []string{"unknown field", "this is a field of an HPA; in an AutoScaler, use " + want}}.check(t)
 		})
 	}
 }

@@ -21,6 +21,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/jsonmergepatch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/human"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/kube"
 )
 
@@ -75,7 +76,7 @@ func (o *options) checkOnServer(ctx context.Context, r *repository, items []*ite
 		}
 	}
 	if len(failed) > 1 {
-		return fmt.Errorf("%w (and %s more; the report has a note for each)", failed[0], pluralize(len(failed)-1, "object"))
+		return fmt.Errorf("%w (and %s more; the report has a note for each)", failed[0], human.Count(len(failed)-1, "object"))
 	}
 	return errors.Join(failed...)
 }
@@ -169,7 +170,7 @@ func (s *server) checkAccess(ctx context.Context, u *unstructured.Unstructured, 
 			return fmt.Errorf("check permissions: %w", err)
 		}
 		if !review.Status.Allowed {
-			return fmt.Errorf("you may not %s %s there; a dry run needs the same permissions as an apply (see --as and --context)", verb, mapping.Resource.GroupResource())
+			return fmt.Errorf("you are not allowed to %s %s there; a server-side dry run needs the same permissions as an apply (see --as and --context)", verb, mapping.Resource.GroupResource())
 		}
 	}
 	return nil

@@ -119,7 +119,7 @@ func TestTheGivenObjectsAreHeldAgainstEachOther(t *testing.T) {
 		"a profile of another namespace": {none, []string{strings.Replace(profile, "[production]", "[staging]", 1), deployment("web"), autoscaler("web", "web")}, cli.ExitFound,
 			[]string{`spec.metrics[0].metricProfileRef: Forbidden: MetricProfile "load" does not allow namespace "production"`}},
 		"a profile that is refused itself": {none, []string{strings.Replace(profile, "sum(rate(http_requests_total{namespace=$namespace, deployment=$target}[1m]))", "vector(", 1), deployment("web"), autoscaler("web", "web")}, cli.ExitFound,
-			[]string{"error MetricProfile load: spec.query: Invalid value: query: unclosed left parenthesis, at: the end", `note AutoScaler production/web: spec.metrics[0].metricProfileRef: MetricProfile "load" would be refused itself`}},
+			[]string{"error MetricProfile load: spec.query: Invalid value: query: unclosed left parenthesis, at: the end", `note AutoScaler production/web: spec.metrics[0].metricProfileRef: MetricProfile "load" is invalid`}},
 		"an endpoint that is not configured": {none, []string{strings.Replace(profile, "main", "other", 1)}, cli.ExitFound, []string{`spec.endpoint: Unsupported value: "other"`}},
 		"a limit of the platform":            {"limits: {maxReplicas: 10}", []string{profile, deployment("web"), autoscaler("web", "web")}, cli.ExitFound, []string{"the platform allows at most 10 replicas"}},
 		"a default of the platform": {"defaults: {claimPolicy: Wait}", []string{profile, hpa, deployment("web"), autoscaler("web", "web")}, cli.ExitOK,
@@ -131,7 +131,7 @@ func TestTheGivenObjectsAreHeldAgainstEachOther(t *testing.T) {
 		"a rule over a namespace that is given": {"rules: [{name: labeled, action: Deny, expression: '\"team\" in namespaceObject.metadata.labels', message: no team}]",
 			[]string{"apiVersion: v1\nkind: Namespace\nmetadata: {name: production, labels: {a: b}}\n", profile, deployment("web"), autoscaler("web", "web")}, cli.ExitFound, []string{"no team"}},
 		"a rule over who asks": {"rules: [{name: who, action: Deny, expression: request.userInfo.username != 'eve', message: not eve}]",
-			[]string{profile, deployment("web"), autoscaler("web", "web")}, cli.ExitOK, []string{"platform rules use the request"}},
+			[]string{profile, deployment("web"), autoscaler("web", "web")}, cli.ExitOK, []string{"platform rules read the request"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			code, all := found(t, withConfig(t, tc.config), tc.documents...)
@@ -277,10 +277,10 @@ func manyFields(n int) string {
 
 func TestAnObjectOfAMillionPartsIsAnsweredAtOnce(t *testing.T) {
 	for name, tc := range map[string]struct{ text, want string }{
-		"items":        {autoscaler("web", "web", "schedules: ["+strings.Repeat("{},", 100000)+"{}]"), "spec: it has 100"},
-		"numbers":      {autoscaler("web", "web", "schedules: ["+strings.Repeat("1,", 250000)+"1]"), "spec: it has 250"},
+		"items":        {autoscaler("web", "web", "schedules: ["+strings.Repeat("{},", 100000)+"{}]"), "spec: the spec has 100"},
+		"numbers":      {autoscaler("web", "web", "schedules: ["+strings.Repeat("1,", 250000)+"1]"), "spec: the spec has 250"},
 		"fields":       {autoscaler("web", "web") + manyFields(40000), "and 39900 more findings"},
-		"lists":        {autoscaler("web", "web", "schedules: ["+strings.Repeat("["+strings.Repeat("[],", 100)+"[]],", 100)+"[]]"), "spec: it has 102"},
+		"lists":        {autoscaler("web", "web", "schedules: ["+strings.Repeat("["+strings.Repeat("[],", 100)+"[]],", 100)+"[]]"), "spec: the spec has 102"},
 		"a long value": {strings.ReplaceAll(autoscaler("web", "web"), `"100"`, `"`+strings.Repeat("9", 2<<20)+`"`), "targetPerReplica: Too long"},
 		"a long query": {strings.ReplaceAll(profile, "sum(", strings.Repeat("(", 2<<20)), "spec.query: Too long"},
 	} {

@@ -32,10 +32,10 @@ func (c *checker) profileFor(i *item, a *v1alpha1.AutoScaler, metric int) *v1alp
 	case shared != nil && !isBad:
 		return c.forOpenNamespace(i, a, path, shared)
 	case isBad:
-		notef("MetricProfile %q would be refused itself, so whether it allows this was not checked")
+		notef("MetricProfile %q is invalid, so this metric was not checked against it")
 		i.findings[len(i.findings)-1].See = &bad
 	case isShared:
-		notef("the given files define MetricProfile %q in several ways, so whether it allows this was not checked")
+		notef("the given files define MetricProfile %q more than once with different specs, so this metric was not checked against it")
 	case c.chartProfile(name) != nil:
 		return c.chartProfile(name)
 	case c.complete:
@@ -43,7 +43,7 @@ func (c *checker) profileFor(i *item, a *v1alpha1.AutoScaler, metric int) *v1alp
 	case c.chartProfiles[name] != nil:
 		notef("MetricProfile %q is not among the given files, and the chart installs it only with metricProfiles.enabled, which the values do not set")
 	default:
-		notef("MetricProfile %q is not among the given files, so whether it exists and allows this was not checked; --server asks a cluster")
+		notef("MetricProfile %q is not among the given files, so this metric was not checked against it; add the profile with -f, or check against a cluster with --server")
 	}
 	return stubProfile(a, name)
 }
@@ -66,7 +66,7 @@ func (c *checker) forOpenNamespace(i *item, a *v1alpha1.AutoScaler, path string,
 	if !c.guessed[i.Document] || p.Allows(a.Namespace) {
 		return p
 	}
-	i.addFinding(LevelNote, RuleSet, path, fmt.Sprintf("the object has no namespace, so whether MetricProfile %q allows it was not checked; pass one with -n", p.Name))
+	i.addFinding(LevelNote, RuleSet, path, fmt.Sprintf("the object has no namespace, so the allowedNamespaces of MetricProfile %q were not checked; pass one with -n", p.Name))
 	p = p.DeepCopy()
 	p.Spec.AllowedNamespaces = []v1alpha1.NamespaceName{v1alpha1.AllNamespaces}
 	return p
@@ -75,7 +75,7 @@ func (c *checker) forOpenNamespace(i *item, a *v1alpha1.AutoScaler, path string,
 // lacksNamespace reports whether the platform rules need a Namespace that the files lack.
 func (c *checker) lacksNamespace(i *item, a *v1alpha1.AutoScaler) bool {
 	if c.rules.Uses(rules.VariableRequest) {
-		i.addFinding(LevelNote, RuleAdmission, "", "platform rules use the request; they were evaluated for an anonymous dry-run create")
+		i.addFinding(LevelNote, RuleAdmission, "", "some platform rules read the request, and were evaluated for a create without a user")
 	}
 	if shared := c.allNamespaces[a.Namespace]; shared != nil && c.store.namespaces[a.Namespace] == nil {
 		c.store.namespaces[a.Namespace] = shared

@@ -81,7 +81,7 @@ func (c *checker) kindsFor(i *item, a *v1alpha1.AutoScaler) workload.Kinds {
 		return c.targetKinds
 	}
 	i.addFinding(LevelNote, RuleAdmission, "spec.targetRef.kind", fmt.Sprintf(
-		"a %s needs an entry in config.targetKinds in the chart's values; pass them with --config to check that, and the workload's manifest", missing.Kind))
+		"a %s needs an entry in config.targetKinds in the chart's values; pass the values with --config to check the entry and the workload's manifest", missing.Kind))
 	return assumed
 }
 
