@@ -262,8 +262,18 @@ func (r *reader) disaster() {
 	require.Eventually(r, func() bool { return time.Since(r.binding().CreationTimestamp.Time) > 2*time.Second }, waitTimeout, waitInterval,
 		"the owner must be older in whole seconds")
 	require.NoError(r, r.user.Create(r.Context(), waiter, client.FieldOwner("autoscale-restore")))
+	const deploy = `kubectl apply --server-side --field-manager=helm -f - <<END
+{apiVersion: autoscale.example.com/v1alpha1, kind: AutoScaler, metadata: {name: deployed, namespace: production},
+ spec: {targetRef: {name: other}, %s, metrics: [{name: cpu, resource: {name: cpu, target: {type: Utilization, averageUtilization: 60}}}]}}
+END`
+	r.run(fmt.Sprintf(deploy, "maxReplicas: 5, dryRun: true"))
 	r.follow("disaster-recovery")
 	isOwned()
+	r.run(fmt.Sprintf(deploy, "maxReplicas: 6"))
+	var deployed v1alpha1.AutoScaler
+	require.NoError(r, r.get(&deployed, "deployed"))
+	assert.Equal(r, int32(6), deployed.Spec.MaxReplicas, "the deploy tool can still change a field")
+	assert.False(r, deployed.Spec.DryRun, "the deploy tool can still remove a field")
 	r.awaitReason(waiter.Name, v1alpha1.ConditionBound, "False WaitingForRelease", "the waiter is restored as a waiter")
 	var restored v1alpha1.AutoScaler
 	require.NoError(r, r.get(&restored, waiter.Name))
