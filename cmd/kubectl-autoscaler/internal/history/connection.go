@@ -8,6 +8,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 
 	"github.com/spf13/pflag"
@@ -77,6 +78,11 @@ func (f *Connection) endpoint() (*prometheus.Endpoint, error) {
 	if err != nil {
 		return nil, fmt.Errorf("--prometheus-config: %w", err)
 	}
+	if f.tokenFile != "" {
+		if _, err := os.ReadFile(f.tokenFile); err != nil {
+			return nil, fmt.Errorf("--prometheus-token-file: %w", err)
+		}
+	}
 	settings := &endpoint.HTTPClientConfig
 	settings.BearerTokenFile = cmp.Or(f.tokenFile, settings.BearerTokenFile)
 	settings.TLSConfig.CAFile = cmp.Or(f.caFile, settings.TLSConfig.CAFile)
@@ -89,10 +95,16 @@ func (f *Connection) endpoint() (*prometheus.Endpoint, error) {
 			// The text is not repeated, because it may be a secret.
 			return nil, errors.New("--prometheus-header: a name, a colon and a value are expected, as in 'X-Scope-OrgID: shop'")
 		}
+		if strings.EqualFold(strings.TrimSpace(name), "Authorization") {
+			return nil, errors.New("--prometheus-header: Authorization cannot be set directly; pass a token with --prometheus-token-file, or other credentials with --prometheus-config")
+		}
 		endpoint.AddHeader(strings.TrimSpace(name), strings.TrimSpace(value))
 	}
 	return endpoint, nil
 }
+
+// goTypeName matches the part of a YAML error that means nothing to a user.
+var goTypeName = regexp.MustCompile(` in type \S+`)
 
 // readEndpoint returns the defaults if the path is empty.
 func readEndpoint(path string) (*prometheus.Endpoint, error) {
@@ -105,7 +117,7 @@ func readEndpoint(path string) (*prometheus.Endpoint, error) {
 		return nil, err
 	}
 	if err := yaml.UnmarshalStrict(data, endpoint); err != nil {
-		return nil, fmt.Errorf("%s: %w", path, err)
+		return nil, fmt.Errorf("%s: %s", path, goTypeName.ReplaceAllString(err.Error(), ""))
 	}
 	endpoint.SetDirectory(filepath.Dir(path))
 	return endpoint, nil

@@ -62,9 +62,11 @@ func TestPrometheusConnection(t *testing.T) {
 		"shows the message of a gateway":                           {secured.URL, []string{ca}, "401 Unauthorized: who are you?; pass a token with --prometheus-token-file"},
 		"shows the text of a plain 401":                            {withPassword, []string{ca}, "401 Unauthorized: no org id"},
 		"names a CA file that is missing":                          {secured.URL, []string{"--prometheus-ca-file=missing.crt"}, "missing.crt"},
-		"names a token file that is missing":                       {secured.URL, []string{ca, "--prometheus-token-file=missing.token"}, "missing.token"},
+		"names a token file that is missing":                       {secured.URL, []string{ca, "--prometheus-token-file=missing.token"}, "--prometheus-token-file: open missing.token"},
+		"names the flag for a token in a header":                   {secured.URL, []string{"--prometheus-header=authorization: Bearer hunter2"}, "pass a token with --prometheus-token-file"},
+		"says that the URL must not end in the API's path":         {secured.URL + "/api/v1/", []string{ca, token}, "remove /api/v1"},
 		"rejects a header without a value":                         {secured.URL, []string{"--prometheus-header=hunter2"}, "a name, a colon and a value"},
-		"rejects an unknown setting":                               {secured.URL, []string{settings("token: x")}, "field token not found"},
+		"rejects an unknown setting":                               {secured.URL, []string{settings("token: x")}, "field token not found\n"},
 		"rejects two kinds of credentials":                         {withPassword, []string{token}, "at most one of"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -100,7 +102,7 @@ func TestPrometheusResponses(t *testing.T) {
 		"isPartial is a warning":               {respondWithLoad(`"isPartial":true,`), cli.ExitOK, "the response is partial"},
 		"a remark on the query is none":        {respondWithLoad(`"isPartial":false,"warnings":["PromQL info: metric might not be a counter"],`), cli.ExitOK, ""},
 		"a short Retry-After is waited for":    {busy("1", 1), cli.ExitOK, "asks to wait for 1s"},
-		"a Retry-After of an hour is an error": {busy("3600", 1), cli.ExitError, "429 Too Many Requests: slow down"},
+		"a Retry-After of an hour is an error": {busy("3600", 1), cli.ExitError, "429 Too Many Requests: slow down; it asks to wait for 1h0m0s, so try again later"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			server := httptest.NewServer(c.handler)

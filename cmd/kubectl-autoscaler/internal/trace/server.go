@@ -9,6 +9,7 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"strings"
 	"time"
 
 	"example.com/platform/autoscale-operator/scaling/prometheus"
@@ -105,7 +106,7 @@ func (s *Server) queryRange(ctx context.Context, q Query, from, to time.Time, wa
 			}
 			status, ok := errors.AsType[*prometheus.StatusError](err)
 			if !ok || status.RetryAfter == 0 || status.RetryAfter > sampler.MaxRetryAfter || retries == maxRetries {
-				yield(Row{}, explain(err))
+				yield(Row{}, s.explain(err))
 				return
 			}
 			warn(fmt.Sprintf("%s is busy, and asks to wait for %s", s.url, status.RetryAfter))
@@ -131,7 +132,7 @@ func (s *Server) send(ctx context.Context, request prometheus.RangeQuery, read f
 }
 
 // explain adds the likely fix to the error of a request.
-func explain(err error) error {
+func (s *Server) explain(err error) error {
 	if failed, ok := errors.AsType[*url.Error](err); ok {
 		if _, untrusted := errors.AsType[x509.UnknownAuthorityError](err); untrusted {
 			return fmt.Errorf("%w; pass the authority's certificate with --prometheus-ca-file", failed.Err)
@@ -144,12 +145,16 @@ func explain(err error) error {
 	}
 	fix := ""
 	switch {
+	case strings.HasSuffix(s.url, "/api/v1"):
+		fix = "; remove /api/v1 from the URL, because it is added to each request"
+	case status.RetryAfter > 0:
+		fix = fmt.Sprintf("; it asks to wait for %s, so try again later", status.RetryAfter)
 	case status.Code == http.StatusUnauthorized, status.Code == http.StatusForbidden:
 		fix = "; pass a token with --prometheus-token-file, and a tenant with --prometheus-header"
 	case status.Code/100 == 3:
 		fix = "; only a 307 or 308 within the server is followed, so use the final URL if it is the right Prometheus"
 	}
-	return fmt.Errorf("is HTTP status %d %s: %s%s", status.Code, http.StatusText(status.Code), excerpt(status.Text), fix)
+	return fmt.Errorf("HTTP status %d %s: %s%s", status.Code, http.StatusText(status.Code), excerpt(status.Text), fix)
 }
 
 // checkRange fails on rows outside the range, or more rows than requested.
