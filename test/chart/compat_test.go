@@ -42,8 +42,9 @@ func TestDeprecatedValues(t *testing.T) {
 		values["certificates"] = map[string]any{"mode": "self-managed"}
 		notes, err := chart.Notes(chart.Release{}, values)
 		require.NoError(t, err)
-		assert.Equal(t, 18, strings.Count(notes, "\nWARNING: "), notes)
-		assert.Contains(t, notes, "config.defaults.behavior.scale_up_max_step is deprecated. Use scaleUpMaxStep.")
+		assert.Equal(t, 20, strings.Count(notes, "\nWARNING: "), notes)
+		assert.Contains(t, notes, "config.defaults.behavior.scale_up_max_step is deprecated. Rename it to scaleUpMaxStep.")
+		assert.Contains(t, notes, "config.defaults.behavior.scale_up_rate.period_seconds is deprecated. Rename it to periodSeconds.")
 		assert.Contains(t, notes, "config.endpoints[0].max_queries_per_minute is deprecated and has no effect.")
 
 		notes, err = chart.Notes(chart.Release{}, valueSets(t)["full"])

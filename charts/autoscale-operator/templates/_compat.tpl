@@ -38,6 +38,7 @@ must not override the old key. */ -}}
 {{- define "autoscale-operator.deprecations" -}}
 {{- $config := .Values.config }}
 {{- $sections := dict "limits" $config.limits "claims" $config.claims "defaults" $config.defaults "defaults.behavior" ($config.defaults).behavior }}
+{{- $_ := set $sections "defaults.behavior.scale_up_rate" (($config.defaults).behavior).scale_up_rate }}
 {{- range $i, $rule := $config.rules }}
 {{- $_ := set $sections (printf "rules[%d]" $i) $rule }}
 {{- end }}
@@ -49,7 +50,7 @@ must not override the old key. */ -}}
 {{- if has $key (list "max_age_seconds" "max_queries_per_minute") }}
 WARNING: config.{{ $path }}.{{ $key }} is deprecated and has no effect. See docs/configuration.md#deprecated-keys-and-flags.
 {{- else if contains "_" $key }}
-WARNING: config.{{ $path }}.{{ $key }} is deprecated. Use {{ camelcase $key | untitle }}.
+WARNING: config.{{ $path }}.{{ $key }} is deprecated. Rename it to {{ camelcase $key | untitle }}.
 {{- end }}
 {{- end }}
 {{- end }}
