@@ -36,10 +36,18 @@ func TestPause(t *testing.T) {
 		assert.WithinDuration(t, time.Now().Add(26*time.Hour), spec().PausedUntil.Time, 5*time.Minute)
 	})
 	t.Run("leaves nothing of an earlier pause", func(t *testing.T) {
-		require.Zero(t, c.plugin(onCall, "pause", "autoscaler/web").code)
+		paused := c.plugin(onCall, "pause", "autoscaler/web")
+		require.Zero(t, paused.code, paused.err)
+		assert.Contains(t, paused.err, "the pause no longer ends by itself")
 		assert.True(t, spec().Paused)
 		assert.Nil(t, spec().PausedUntil)
 		assert.Empty(t, spec().PauseReason)
+	})
+	t.Run("warns about a count that will not outlast the pause", func(t *testing.T) {
+		paused := c.plugin(onCall, "pause", "web", "--replicas=500")
+		require.Zero(t, paused.code, paused.err)
+		assert.Regexp(t, `^warning: this is above maxReplicas .*\n$`, paused.err)
+		assert.Empty(t, c.plugin(onCall, "pause", "web", "--replicas=12").err)
 	})
 	t.Run("ends with resume", func(t *testing.T) {
 		require.Zero(t, c.plugin(onCall, "resume", "web").code)
@@ -57,7 +65,7 @@ func TestPause(t *testing.T) {
 			"--for -1h0m0s: must be at least 1s": {"web", "--for=-1h"},
 			"--replicas -1: must be 0 or more":   {"web", "--replicas=-1"},
 			"there is no AutoScaler wbe":         {"wbe"},
-			"does not own the replica count":     {"trial", "--replicas=9"},
+			"is a dry run and does not own":      {"trial", "--replicas=9"},
 		} {
 			failed := c.plugin(onCall, append([]string{"pause"}, args...)...)
 			assert.Equal(t, 2, failed.code)

@@ -31,8 +31,13 @@ func (d *longDuration) Set(text string) error {
 	return nil
 }
 
-// String implements pflag.Value.
-func (d *longDuration) String() string { return time.Duration(*d).String() }
+// String implements pflag.Value. It is empty for 0, so that the help shows no default.
+func (d *longDuration) String() string {
+	if *d == 0 {
+		return ""
+	}
+	return time.Duration(*d).String()
+}
 
 // Type implements pflag.Value.
 func (*longDuration) Type() string { return "duration" }

@@ -66,9 +66,10 @@ func (o *pauseOptions) run(c *cobra.Command, args []string, streams cli.Streams)
 		return err
 	}
 	a, scales := s.autoScaler, c.Flags().Changed("replicas")
-	if bound := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionBound); scales && bound != nil && bound.Status == metav1.ConditionFalse {
-		return fmt.Errorf("--replicas: AutoScaler %s does not own the replica count, so its owner would overwrite your count (%s)", a.Name, bound.Message)
+	if err := checkOwner(a); scales && err != nil {
+		return fmt.Errorf("--replicas: %w", err)
 	}
+	losesEnd := a.PausedAt(time.Now()) && a.Spec.PausedUntil != nil && fields.PausedUntil == nil
 	if err := s.apply(c.Context(), fields); err != nil {
 		return err
 	}
@@ -77,6 +78,9 @@ func (o *pauseOptions) run(c *cobra.Command, args []string, streams cli.Streams)
 		end = "until " + fields.PausedUntil.UTC().Format(time.RFC3339)
 	}
 	fmt.Fprintf(streams.Out, "AutoScaler %s/%s is paused %s\n", a.Namespace, a.Name, end)
+	if losesEnd {
+		fmt.Fprintln(streams.Err, "warning: the pause no longer ends by itself; to set an end again, repeat the command with --for")
+	}
 	target := workload.KeyOf(a.Spec.TargetRef)
 	if !scales {
 		if a.Status.Idle {
@@ -88,6 +92,20 @@ func (o *pauseOptions) run(c *cobra.Command, args []string, streams cli.Streams)
 		return fmt.Errorf("the AutoScaler is paused, but %s was not scaled: %w", target.Describe(), err)
 	}
 	fmt.Fprintf(streams.Out, "%s %s/%s is scaled to %d\n", target.Kind(), a.Namespace, target.Name(), o.replicas)
+	if o.replicas > a.Spec.MaxReplicas {
+		fmt.Fprintf(streams.Err, "warning: this is above maxReplicas (%d), so the count is lowered when the pause ends; to keep it, raise maxReplicas\n", a.Spec.MaxReplicas)
+	}
+	return nil
+}
+
+// checkOwner returns an error if pausing an AutoScaler would not free the replica count.
+func checkOwner(a *v1alpha1.AutoScaler) error {
+	switch bound := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionBound); {
+	case a.Spec.DryRun:
+		return fmt.Errorf("AutoScaler %s is a dry run and does not own the replica count; use kubectl scale, and pause the workload's owner if it has one", a.Name)
+	case bound != nil && bound.Status == metav1.ConditionFalse:
+		return fmt.Errorf("AutoScaler %s does not own the replica count, so its owner would overwrite your count (%s)", a.Name, bound.Message)
+	}
 	return nil
 }
 
