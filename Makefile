@@ -146,11 +146,12 @@ image: image-programs ## Build the operator's image as bin/image.tar, without Do
 deploy: ## Build and push the image, and install the chart in the current cluster. IMAGE=registry/name, VALUES=file, PLATFORMS=.
 	$(if $(filter file,$(origin IMAGE)),$(error set IMAGE to a repository that you can push to and your cluster can pull from, as in make deploy IMAGE=registry/name))
 	$(if $(findstring :,$(notdir $(IMAGE))),$(error IMAGE must have no tag or digest; set the tag with VERSION=))
+	$(if $(VALUES),$(if $(wildcard $(VALUES)),,$(error VALUES names $(VALUES), which does not exist)))
 	@$(MAKE) image-programs
 	@echo "deploy: pushing $(IMAGE):$(VERSION)"
 	@digest=$$($(GO) run -C hack/image . --push --name='$(IMAGE):$(VERSION)' $(IMAGE_PROGRAMS)); \
 		helm=$$(command -v helm || $(CLUSTER) build --tools=helm4); \
-		echo "deploy: installing the chart with $(IMAGE)@$$digest"; \
+		echo "deploy: installing the chart with $(IMAGE)@$$digest, using $$helm"; \
 		"$$helm" upgrade --install autoscale-operator charts/autoscale-operator \
 			--namespace=autoscale-operator-system --create-namespace --wait --reset-then-reuse-values \
 			$(if $(VALUES),--values='$(VALUES)') --set-string='image.repository=$(IMAGE),image.tag=$(VERSION)' --set-string="image.digest=$$digest"
@@ -212,7 +213,7 @@ test-upgrade: ## Install each released commit with Helm, upgrade it to the check
 	@$(GO) test -tags=integration,upgrade -timeout=60m -count=1 -v -run='^TestUpgrade$$' ./test/upgrade
 
 .PHONY: test-twin
-test-twin: ## Run every case of pods under Kubernetes' HPA and under the operator,  side by side.
+test-twin: ## Run every case of pods under Kubernetes' HPA and under the operator, side by side.
 	@TWIN=all $(GO) test -tags=integration -timeout=30m -count=1 -v ./test/twin
 
 .PHONY: test-race
