@@ -169,6 +169,7 @@ func (e *env) start(t *testing.T) (stop func()) {
 	ctx, cancel := context.WithCancel(t.Context())
 	done := make(chan error, 1)
 	go func() { done <- e.Run(ctx) }()
+	synctest.Wait() // Otherwise its first tick races with what the test does next.
 	stop = sync.OnceFunc(func() {
 		cancel()
 		require.NoError(t, <-done)

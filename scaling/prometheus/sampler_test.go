@@ -173,8 +173,8 @@ func old(value string) func() string {
 func TestADoubtfulSampleCanRaiseTheLastValidOne(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		e := newEnv(t)
-		e.start(t)
 		e.Subscribe("a", interval, load("q", func(q *MetricQuery) { q.ArrivalRate = "rate" }))
+		e.start(t)
 		pass(time.Second)
 		e.main.set(func(f *fakeAPI) { f.vectors["q"], f.vectors["rate"] = old("9"), old("1") })
 		pass(interval)

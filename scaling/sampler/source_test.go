@@ -72,6 +72,7 @@ func startEnv(t *testing.T, jitter func() float64, respond func(request) behavio
 	ctx, stop := context.WithCancel(t.Context())
 	done := make(chan error)
 	go func() { done <- e.Run(ctx) }()
+	synctest.Wait() // Otherwise its first tick races with what the test does next.
 	t.Cleanup(func() {
 		stop()
 		require.NoError(t, <-done)
