@@ -223,9 +223,9 @@ func TestValidateAsksTheServerAndStoresNothing(t *testing.T) {
 		"dryRun is removed":            {"applier", named("plain"), true, 1, []string{object + "plain: " + taken}, nil},
 		"dryRun is removed by apply":   {"applier", named("applied"), true, 1, []string{object + "applied: " + taken, "1 object checked in 1 file, 0 of other kinds: 1 error"}, nil},
 		"a field that does not exist":  {"applier", named("web") + "  bogus: 1\n", true, 1, []string{object + `web: unknown field "spec.bogus"`}, nil},
-		"no right to create":           {"reader", freshManifest, true, 2, []string{"2 objects checked in 1 file"}, []string{"you may not create metricprofiles.autoscale.example.com there"}},
-		"rights for a part of it":      {"creator", named("second") + "---\n" + freshManifest, true, 2, []string{taken}, []string{"you may not get metricprofiles.autoscale.example.com there"}},
-		"no right to patch what there": {"creator", named("web"), true, 2, nil, []string{"you may not patch autoscalers.autoscale.example.com there"}},
+		"no right to create":           {"reader", freshManifest, true, 2, []string{"2 objects checked in 1 file"}, []string{"you are not allowed to create metricprofiles.autoscale.example.com there"}},
+		"rights for a part of it":      {"creator", named("second") + "---\n" + freshManifest, true, 2, []string{taken}, []string{"you are not allowed to get metricprofiles.autoscale.example.com there"}},
+		"no right to patch what there": {"creator", named("web"), true, 2, nil, []string{"you are not allowed to patch autoscalers.autoscale.example.com there"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			file := t.TempDir() + "/app.yaml"
