@@ -28,6 +28,11 @@ type claim struct {
 	managersUnknown error
 }
 
+// yields reports whether the binding names this AutoScaler while another replica manager scales the workload.
+func (c *claim) yields() bool {
+	return c.binding != nil && errors.As(c.err, new(*binding.ManagerError))
+}
+
 // ensureClaim claims the replica count. Admission has usually done that, but it may have been
 // off. Without the claim the evaluation goes on and only recommends.
 func (r *Reconciler) ensureClaim(ctx context.Context, e *evaluation) (bool, error) {
@@ -150,8 +155,8 @@ func (r *Reconciler) updateBinding(ctx context.Context, e *evaluation) error {
 		return r.openGuard(ctx, e.autoScaler, v1alpha1.PhaseOrphaned, fmt.Sprintf("there is no %s to own", e.workload().Kind()))
 	case e.specError != nil && e.paused():
 		return r.openGuard(ctx, e.autoScaler, "", "")
-	case e.claim.ownership == nil && e.claim.binding != nil && e.target.replicas > 0:
-		return r.clearIdle(ctx, e) // woken while this AutoScaler yields to another replica manager
+	case e.claim.yields() && e.target.replicas > 0:
+		return r.clearIdle(ctx, e)
 	case e.claim.ownership == nil:
 		return nil
 	}

@@ -12,6 +12,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/controller"
 	"example.com/platform/autoscale-operator/scaling"
 	"example.com/platform/autoscale-operator/test/builders"
 )
@@ -41,6 +43,17 @@ func idleWorker(t *testing.T) *harness {
 	require.Equal(t, int32(1), h.replicas(), "the cooldown is not over")
 	h.next()
 	h.requireIdle(h.poll())
+	return h
+}
+
+// busyWorker returns a harness whose AutoScaler holds "web" at the 3 replicas that its work needs.
+func busyWorker(t *testing.T, startIdle bool) *harness {
+	t.Helper()
+	t.Parallel()
+	h := newHarness(t)
+	h.manage(3, h.queueWorker("web", startIdle))
+	h.metrics.Value(300)
+	h.poll()
 	return h
 }
 
@@ -216,6 +229,19 @@ func TestIdleWorkload(t *testing.T) {
 		h.advance(2 * time.Hour)
 		h.requireWakes("web")
 	})
+	t.Run("wakes under a new owner if the previous leader's write of 0 arrives late", func(t *testing.T) {
+		h := busyWorker(t, false)
+		_, err := h.reconciler.Arbiter.SetIdle(t.Context(), h.binding(), true)
+		require.NoError(t, err)
+		h.restart()
+		previous := binding.PreviousLeader{WritesEnd: h.clock.Now().Add(pollInterval)}
+		h.reconciler.Arbiter.PreviousLeader = func() binding.PreviousLeader { return previous }
+		h.remove("web")
+		h.create(h.queueWorker("web", false).Obj())
+		h.poll()
+		h.scaleAs(0, controller.FieldManager)
+		h.requireWakes("web")
+	})
 	t.Run("counts as stopped after more than an hour without an owner", func(t *testing.T) {
 		h := idleWorker(t)
 		const absence = time.Hour + 5*time.Minute
@@ -273,11 +299,7 @@ func TestOutageAndZero(t *testing.T) {
 func TestStoppedWorkload(t *testing.T) {
 	for name, startIdle := range map[string]bool{"is never started": false, "is never started, even with startIdle": true} {
 		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			h := newHarness(t)
-			h.manage(3, h.queueWorker("web", startIdle))
-			h.metrics.Value(300)
-			h.poll()
+			h := busyWorker(t, startIdle)
 			h.scaleByHand(0)
 			h.requireStaysStopped()
 		})
@@ -317,11 +339,7 @@ func TestStoppedWorkload(t *testing.T) {
 		h.requireStaysStopped()
 	})
 	t.Run("is never started, even with startIdle, if its binding was deleted and could not be replaced at once", func(t *testing.T) {
-		t.Parallel()
-		h := newHarness(t)
-		h.manage(3, h.queueWorker("web", true))
-		h.metrics.Value(300)
-		h.poll()
+		h := busyWorker(t, true)
 		h.scaleByHand(0)
 		h.poll()
 		h.failWithoutBinding()
@@ -350,11 +368,7 @@ func TestStartIdle(t *testing.T) {
 		h.requireStaysStopped()
 	})
 	t.Run("adopts a count of 0 from an autoscaler to which it had yielded", func(t *testing.T) {
-		t.Parallel()
-		h := newHarness(t)
-		h.manage(3, h.queueWorker("web", true))
-		h.metrics.Value(300)
-		h.poll()
+		h := busyWorker(t, true)
 		h.whileAnHPAIsBack(func() { h.scaleAs(0, "keda") })
 		h.requireWakes("web")
 	})
