@@ -79,7 +79,7 @@ func (f *Connection) endpoint() (*prometheus.Endpoint, error) {
 		return nil, fmt.Errorf("--prometheus-config: %w", err)
 	}
 	if f.tokenFile != "" {
-		if _, err := os.ReadFile(f.tokenFile); err != nil {
+		if _, err := os.Stat(f.tokenFile); err != nil { // reading it would drain a pipe
 			return nil, fmt.Errorf("--prometheus-token-file: %w", err)
 		}
 	}

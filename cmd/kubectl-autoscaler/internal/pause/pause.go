@@ -93,7 +93,7 @@ func (o *pauseOptions) run(c *cobra.Command, args []string, streams cli.Streams)
 	}
 	fmt.Fprintf(streams.Out, "%s %s/%s is scaled to %d\n", target.Kind(), a.Namespace, target.Name(), o.replicas)
 	if o.replicas > a.Spec.MaxReplicas {
-		fmt.Fprintf(streams.Err, "warning: this is above maxReplicas (%d), so the count is lowered when the pause ends; to keep it, raise maxReplicas\n", a.Spec.MaxReplicas)
+		fmt.Fprintf(streams.Err, "warning: this is above maxReplicas (%d), so the count is lowered when the pause ends, unless a schedule allows it\n", a.Spec.MaxReplicas)
 	}
 	return nil
 }

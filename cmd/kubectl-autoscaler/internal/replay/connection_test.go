@@ -62,7 +62,7 @@ func TestPrometheusConnection(t *testing.T) {
 		"shows the message of a gateway":                           {secured.URL, []string{ca}, "401 Unauthorized: who are you?; pass a token with --prometheus-token-file"},
 		"shows the text of a plain 401":                            {withPassword, []string{ca}, "401 Unauthorized: no org id"},
 		"names a CA file that is missing":                          {secured.URL, []string{"--prometheus-ca-file=missing.crt"}, "missing.crt"},
-		"names a token file that is missing":                       {secured.URL, []string{ca, "--prometheus-token-file=missing.token"}, "--prometheus-token-file: open missing.token"},
+		"names a token file that is missing":                       {secured.URL, []string{ca, "--prometheus-token-file=missing.token"}, "--prometheus-token-file: stat missing.token"},
 		"names the flag for a token in a header":                   {secured.URL, []string{"--prometheus-header=authorization: Bearer hunter2"}, "pass a token with --prometheus-token-file"},
 		"says that the URL must not end in the API's path":         {secured.URL + "/api/v1/", []string{ca, token}, "remove /api/v1"},
 		"rejects a header without a value":                         {secured.URL, []string{"--prometheus-header=hunter2"}, "a name, a colon and a value"},
