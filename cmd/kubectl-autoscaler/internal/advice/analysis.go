@@ -110,7 +110,7 @@ func (an *analysis) advise(ctx context.Context, tuner *tune.Tuner) error {
 	if an.result.Replay, err = an.describe(found); err != nil {
 		return err
 	}
-	an.result.Outcome, an.result.Reason = verdict(an.result, ownChoice(found).Verdict, an.Search.MaxShortage)
+	an.result.Outcome, an.result.Reason = outcomeOf(an.result, ownChoice(found).Verdict, an.Search.MaxShortage)
 	return nil
 }
 

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"time"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/advice/result"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
@@ -131,11 +130,8 @@ func changes(from, to result.Settings) []string {
 	if to.MinReplicas != from.MinReplicas {
 		all = append(all, fmt.Sprintf("minimum %d -> %d", from.MinReplicas, to.MinReplicas))
 	}
-	window := func(s result.Settings) string {
-		return human.Duration(time.Duration(s.ScaleDownWindowSeconds) * time.Second)
-	}
 	if to.ScaleDownWindowSeconds != from.ScaleDownWindowSeconds {
-		all = append(all, fmt.Sprintf("window %s -> %s", window(from), window(to)))
+		all = append(all, fmt.Sprintf("window %s -> %s", human.Seconds(from.ScaleDownWindowSeconds), human.Seconds(to.ScaleDownWindowSeconds)))
 	}
 	switch {
 	case to.Forecast && !from.Forecast:

@@ -143,7 +143,7 @@ func (an *analysis) coresPerPod(ran tune.Counts) []float64 {
 
 func (an *analysis) findUseAboveRequest(ran tune.Counts) {
 	if usual, request := stats.Quantile(an.coresPerPod(ran), 0.5), an.pods.cores(); request > 0 && usual >= farAboveRequest*request {
-		an.addFinding(result.AboveRequest, "A pod usually uses %s but requests %s, so it depends on spare CPU of its node. Raise the request.", formatCores(usual), formatRounded(request))
+		an.addFinding(result.AboveRequest, "A pod usually uses %s but requests %s, so it depends on spare CPU of its node. Raise the request.", human.Cores(usual), human.Rounded(request))
 	}
 }
 
@@ -198,17 +198,17 @@ func (an *analysis) findMinimum(ran tune.Counts) {
 	}
 	f, replicas := an.finding(result.AtMinimum), stats.Mean(ran.Replicas)
 	f.IdleCores = max(0, replicas*(request-stats.Mean(cores)))
-	f.Message += fmt.Sprintf(" Its pods request %s and use %s%s.", formatCores(replicas*request), formatRounded(replicas*stats.Mean(cores)), describeIdle(f.IdleCores))
+	f.Message += fmt.Sprintf(" Its pods request %s and use %s%s.", human.Cores(replicas*request), human.Rounded(replicas*stats.Mean(cores)), describeIdle(f.IdleCores))
 	// Even the fewest pods that may be proposed would leave most of their request unused.
 	fewest := min(minimum, an.lowestMinimum())
 	if peak := slices.Max(cores) * float64(minimum) / float64(fewest); peak < request/2 {
-		f.Message += fmt.Sprintf(" The waste is in the request: with a minimum of %d, a pod would peak at %s of the %s that it requests.", fewest, formatRounded(peak), formatCores(request))
+		f.Message += fmt.Sprintf(" The waste is in the request: with a minimum of %d, a pod would peak at %s of the %s that it requests.", fewest, human.Rounded(peak), human.Cores(request))
 	}
 }
 
 // describeIdle returns a clause about the idle cores, or "" if there are none.
 func describeIdle(cores float64) string {
-	switch idle := formatRounded(cores); idle {
+	switch idle := human.Rounded(cores); idle {
 	case "0":
 		return ""
 	case "1":

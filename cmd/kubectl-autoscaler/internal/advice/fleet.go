@@ -3,6 +3,7 @@
 package advice
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"runtime"
@@ -90,7 +91,7 @@ func Analyze(ctx context.Context, found *input.Listing, with Options, done func(
 	}
 	err := workers.Wait()
 	slices.SortStableFunc(fleet.Workloads, bySaving)
-	fleet.Total, fleet.Run.Period = total(fleet.Workloads), wholePeriod(jobs)
+	fleet.Total, fleet.Run.Period = result.TotalOf(fleet.Workloads), wholePeriod(jobs)
 	return fleet, err
 }
 
@@ -152,4 +153,39 @@ func (a *analyzer) finish(ctx context.Context, j *job) result.Workload {
 		w.Outcome = result.Mismatch
 	}
 	return w
+}
+
+// wholePeriod covers the histories of all jobs.
+func wholePeriod(jobs []job) result.Period {
+	var whole result.Period
+	for _, j := range jobs {
+		if from := j.period.From; !from.IsZero() && (whole.From.IsZero() || from.Before(whole.From)) {
+			whole.From = from
+		}
+		if j.period.To.After(whole.To) {
+			whole.To = j.period.To
+		}
+	}
+	return whole
+}
+
+// bySaving puts the largest saving first. Replicas decide where the requests are not known.
+func bySaving(a, b result.Workload) int {
+	return cmp.Or(slices.Compare(savings(&b), savings(&a)), cmp.Compare(a.Outcome, b.Outcome), cmp.Compare(DisplayName(&a), DisplayName(&b)))
+}
+
+// savings counts only a Change, so that settings which are not advised do not lead the report.
+func savings(w *result.Workload) []float64 {
+	r := w.Replay
+	if r == nil {
+		return nil
+	}
+	advised := func(o *result.Option) result.Figures {
+		if o.Outcome == result.Change {
+			return o.Test
+		}
+		return r.Current.Test
+	}
+	now, best, overall := r.Current.Test, advised(r.Best()), advised(r.BestOverall())
+	return []float64{now.Cores - best.Cores, now.Cores - overall.Cores, now.Replicas - best.Replicas, now.Replicas - overall.Replicas}
 }

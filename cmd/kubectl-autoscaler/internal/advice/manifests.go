@@ -4,7 +4,6 @@ import (
 	"errors"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
@@ -15,6 +14,7 @@ import (
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/convert"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
 	"example.com/platform/autoscale-operator/internal/tune"
 )
 
@@ -109,7 +109,7 @@ func (a *autoscaler) scaledObjectManifest(today, chosen tune.Settings) (string, 
 	var errs []error
 	for i, target := range chosen.Targets {
 		if target != today.Targets[i] {
-			errs = append(errs, a.setTriggerTarget(edited, i, strconv.FormatFloat(target, 'f', -1, 64)))
+			errs = append(errs, a.setTriggerTarget(edited, i, human.Exact(target)))
 		}
 	}
 	if chosen.MinReplicas != today.MinReplicas {

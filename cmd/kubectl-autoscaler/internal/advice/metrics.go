@@ -5,6 +5,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
 	"example.com/platform/autoscale-operator/internal/ceiling"
 	"example.com/platform/autoscale-operator/scaling/simulate"
 	"example.com/platform/autoscale-operator/scaling/spec"
@@ -74,9 +75,9 @@ func (m *metric) target() float64 {
 // format writes a level of the metric as its target is written.
 func (m *metric) format(level float64) string {
 	if m.usage.IsRelative {
-		return formatAmount(math.Floor(level+1e-9)) + "%"
+		return human.Exact(math.Floor(level+1e-9)) + "%"
 	}
-	return formatRounded(level)
+	return human.Rounded(level)
 }
 
 func newMetric(s v1alpha1.MetricSpec, profile *v1alpha1.MetricProfile, of *pods) metric {

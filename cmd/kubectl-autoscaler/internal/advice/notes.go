@@ -109,9 +109,9 @@ func describeCapacity(m *metric, a *tune.Assumption) string {
 	case a.Basis == tune.BasisCeiling:
 		return "A pod can handle no more CPU than it uses when its busiest container reaches its limit."
 	case m.given != nil && m.given.IsPercent:
-		return fmt.Sprintf("A pod can handle %s%% of its CPU request, as --capacity says.", formatAmount(m.given.Value))
+		return fmt.Sprintf("A pod can handle %s%% of its CPU request, as --capacity says.", human.Exact(m.given.Value))
 	case m.given != nil:
-		return fmt.Sprintf("A pod can handle %s of metric %s, as --capacity says.", formatAmount(m.given.Value), m.spec.Name)
+		return fmt.Sprintf("A pod can handle %s of metric %s, as --capacity says.", human.Exact(m.given.Value), m.spec.Name)
 	case a.Basis != tune.BasisTarget:
 		return "A pod can handle as much CPU as it requests. If yours slow down earlier, pass a share such as --capacity 80%."
 	case m.isCPU():
@@ -135,7 +135,7 @@ func (an *analysis) noteDoubts(found *tune.Result) {
 		an.warn("The history has gaps: the load is known for %s out of %s.", formatDays(found.Known), formatDays(length))
 	}
 	if _, end, err := an.Source.Period(); err == nil && end.Sub(found.Later.To) > maxLag && an.Source.Prometheus != "" {
-		an.warn("The history ends at %s, so it may no longer describe the workload.", FormatTime(found.Later.To))
+		an.warn("The history ends at %s, so it may no longer describe the workload.", human.Time(found.Later.To))
 	}
 	an.noteState(&an.autoscaler.effective.Spec)
 }
@@ -158,7 +158,7 @@ func (an *analysis) noteImplausibleInput(found *tune.Result) {
 		// The built-in queries have the right unit, so a low load from Prometheus is just an idle workload.
 		if an.Source.Prometheus == "" && peak < minPlausiblePeak*capacity {
 			an.warn("The load of metric %s peaks at %s, although a single pod can handle %s. Check its unit: the file must have %s.",
-				m.spec.Name, formatRounded(peak), formatRounded(capacity), describeLoad(m))
+				m.spec.Name, human.Rounded(peak), human.Rounded(capacity), describeLoad(m))
 		}
 	}
 	if shortage := found.Today.Later.ShortagePerDay(); shortage > maxPlausibleShortage {
@@ -170,7 +170,7 @@ func (an *analysis) noteImplausibleInput(found *tune.Result) {
 func capacityHint(m *metric) string {
 	switch {
 	case m.isCPU() && m.given.Value <= 1:
-		return fmt.Sprintf("Did you mean %s%%?", formatRounded(wholeRequest*m.given.Value))
+		return fmt.Sprintf("Did you mean %s%%?", human.Rounded(wholeRequest*m.given.Value))
 	case m.given.IsPercent:
 		return "It should be the highest share of its CPU request that a pod can handle."
 	}

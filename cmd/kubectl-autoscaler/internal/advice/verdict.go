@@ -5,22 +5,22 @@ import (
 	"time"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/advice/result"
-	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/verdict"
 	"example.com/platform/autoscale-operator/internal/tune"
 )
 
 // notableShortMinutes is the shortage per day from which today's settings are not simply to be kept.
 const notableShortMinutes = 5
 
-// verdict returns the outcome for the existing autoscaler, and the sentences that explain it.
-func verdict(w *result.Workload, found tune.Verdict, maxShortage *time.Duration) (outcome result.Outcome, reason string) {
+// outcomeOf returns the outcome for the existing autoscaler, and the sentences that explain it.
+func outcomeOf(w *result.Workload, found tune.Verdict, maxShortage *time.Duration) (outcome result.Outcome, reason string) {
 	r := w.Replay
 	today := &r.Current.Test
 	switch o := r.Recommended; {
 	case o != nil && o.Outcome == result.Change:
-		outcome, reason = result.Change, "The suggested settings need "+Compare(&o.Test, today)+"."
+		outcome, reason = result.Change, "The suggested settings need "+result.Compare(&o.Test, today)+"."
 		if o.Week.ReplicaHours != o.Test.ReplicaHours {
-			reason += " Over a whole week, they need " + compareCost(&o.Week, &r.Current.Week) + " today's."
+			reason += " Over a whole week, they need " + verdict.CostThan(o.Week.ReplicaHours, r.Current.Week.ReplicaHours) + " today's."
 		}
 	case o != nil:
 		outcome, reason = result.Unconfirmed, explainUnconfirmed(&o.Test, today, maxShortage)
@@ -36,14 +36,14 @@ func verdict(w *result.Workload, found tune.Verdict, maxShortage *time.Duration)
 		outcome, reason = result.Keep, "Keep your settings. Tuning this autoscaler brings no clear gain."
 	}
 	if o := r.AutoScaler; o != nil && o.Outcome == result.Change {
-		reason += " An AutoScaler in its place would need " + Compare(&o.Test, today) + "."
+		reason += " An AutoScaler in its place would need " + result.Compare(&o.Test, today) + "."
 	}
 	return outcome, reason
 }
 
 // explainUnconfirmed does not advise keeping settings that miss the requested budget.
 func explainUnconfirmed(chosen, today *result.Figures, maxShortage *time.Duration) string {
-	comparison := "were better on the earlier days, but on the later days they needed " + Compare(chosen, today) + "."
+	comparison := "were better on the earlier days, but on the later days they needed " + result.Compare(chosen, today) + "."
 	if chosen.ReplicaHours < today.ReplicaHours && chosen.ShortMinutes <= today.ShortMinutes && !exceeds(chosen, maxShortage) {
 		comparison = "were better on the earlier days, but on the later days they came too close to a shortage."
 	}
@@ -59,30 +59,4 @@ func explainUnconfirmed(chosen, today *result.Figures, maxShortage *time.Duratio
 // exceeds reports whether figures are over --max-shortage, which may be nil.
 func exceeds(f *result.Figures, maxShortage *time.Duration) bool {
 	return maxShortage != nil && f.ShortMinutesPerDay > maxShortage.Minutes()
-}
-
-// Compare completes the sentence "These settings need ...".
-func Compare(chosen, today *result.Figures) string {
-	return compareCost(chosen, today) + " today's, " + CompareShortage(chosen.ShortMinutesPerDay, today.ShortMinutesPerDay)
-}
-
-// CompareShortage compares two shortages in minutes a day. It resorts to seconds if they would look the same.
-func CompareShortage(chosen, today float64) string {
-	exact := func(minutes float64) string { return human.Duration(time.Duration(minutes * float64(time.Minute))) }
-	switch after, before := fmt.Sprintf("%.1f", chosen), fmt.Sprintf("%.1f", today); {
-	case chosen+today == 0:
-		return "still without any shortage"
-	case after != before:
-		return fmt.Sprintf("with %s minutes of shortage a day instead of %s", after, before)
-	case exact(chosen) != exact(today):
-		return fmt.Sprintf("with %s of shortage a day instead of %s", exact(chosen), exact(today))
-	}
-	return "still with " + exact(today) + " of shortage a day"
-}
-
-func compareCost(chosen, today *result.Figures) string {
-	if cost := human.Cost(chosen.ReplicaHours, today.ReplicaHours); cost != human.SameCost {
-		return cost + " than"
-	}
-	return "as many replica-hours as"
 }

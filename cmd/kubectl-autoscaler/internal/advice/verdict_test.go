@@ -10,7 +10,7 @@ import (
 	"example.com/platform/autoscale-operator/internal/tune"
 )
 
-func TestVerdict(t *testing.T) {
+func TestOutcomeOf(t *testing.T) {
 	t.Parallel()
 	short := func(minutes float64) result.Figures {
 		return result.Figures{ReplicaHours: 100, ShortMinutes: minutes, ShortMinutesPerDay: minutes}
@@ -30,12 +30,12 @@ func TestVerdict(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := &result.Replay{Current: result.Option{Test: short(tc.today)}, Recommended: tc.others}
-			_, reason := verdict(&result.Workload{Replay: r}, tune.Keep, new(2*time.Minute))
+			_, reason := outcomeOf(&result.Workload{Replay: r}, tune.Keep, new(2*time.Minute))
 			assert.Regexp(t, tc.want, reason)
 		})
 	}
 	t.Run("does not praise settings that are often short", func(t *testing.T) {
-		_, reason := verdict(&result.Workload{Replay: &result.Replay{Current: result.Option{Test: short(69)}}}, tune.Keep, nil)
+		_, reason := outcomeOf(&result.Workload{Replay: &result.Replay{Current: result.Option{Test: short(69)}}}, tune.Keep, nil)
 		assert.Contains(t, reason, "short of capacity for 69 minutes a day")
 	})
 }
@@ -51,6 +51,6 @@ func TestCompare(t *testing.T) {
 		"still with 1m30s of shortage a day":                {1.5, 1.5},
 		"with 1.5 minutes of shortage a day instead of 2.0": {1.5, 2},
 	} {
-		assert.Contains(t, Compare(short(minutes[0]), short(minutes[1])), want)
+		assert.Contains(t, result.Compare(short(minutes[0]), short(minutes[1])), want)
 	}
 }

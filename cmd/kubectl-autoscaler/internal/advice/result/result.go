@@ -68,6 +68,8 @@ type Sum struct {
 	Replicas     float64 `json:"replicas"`
 	Cores        float64 `json:"cores"`
 	ShortMinutes float64 `json:"shortMinutes"`
+	// ShortMinutesPerDay does not follow from ShortMinutes, because the histories may differ in length.
+	ShortMinutesPerDay float64 `json:"-"`
 }
 
 // Outcome is the verdict on one autoscaler.

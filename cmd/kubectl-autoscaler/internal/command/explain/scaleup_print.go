@@ -47,7 +47,7 @@ func (v *View) printScaleUp(out io.Writer, now time.Time) {
 	w := tabwriter.NewWriter(out, 0, 8, 3, ' ', 0)
 	fmt.Fprintln(w, "  STAGE\tUNTIL\tMEDIAN\tSLOWEST\tSTILL WAITING")
 	for _, stage := range s.Stages {
-		fmt.Fprintf(w, "  %s\t%s\t%s\t%s\t%s\n", stage.Name, stageTexts[stage.Name].ends, formatSeconds(stage.MedianSeconds), formatSeconds(stage.MaxSeconds), stage.waiting())
+		fmt.Fprintf(w, "  %s\t%s\t%s\t%s\t%s\n", stage.Name, stageTexts[stage.Name].ends, human.Seconds(stage.MedianSeconds), human.Seconds(stage.MaxSeconds), stage.waiting())
 	}
 	_ = w.Flush() // like the other writes to out
 	if slices.ContainsFunc(s.Stages, func(stage Stage) bool { return stage.Name == s.Longest && stage.MaxSeconds > quickStageSeconds }) {
@@ -63,7 +63,7 @@ func (s *ScaleUp) outcome() string {
 	case s.Ready < s.Pods:
 		text = fmt.Sprintf("%d of %s Ready so far", s.Ready, pods)
 	default:
-		text = fmt.Sprintf("%s Ready after %s", pods, formatSeconds(s.ReadySeconds))
+		text = fmt.Sprintf("%s Ready after %s", pods, human.Seconds(s.ReadySeconds))
 	}
 	if others := int(s.To-s.From) - s.Pods; others > 0 {
 		text += fmt.Sprintf(" (%d more removed, replaced or restarted)", others)
@@ -80,5 +80,3 @@ func (s *Stage) waiting() string {
 	}
 	return human.Count(s.Waiting, "pod") + ": " + cli.Escape(s.Reason)
 }
-
-func formatSeconds(n int64) string { return human.Duration(time.Duration(n) * time.Second) }

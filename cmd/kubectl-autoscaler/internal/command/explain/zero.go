@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"io"
 	"math"
-	"strconv"
 	"strings"
 	"time"
 
@@ -12,6 +11,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
 	"example.com/platform/autoscale-operator/scaling"
 	"example.com/platform/autoscale-operator/scaling/spec"
 )
@@ -39,8 +39,7 @@ func wakeConditions(a *v1alpha1.AutoScaler, profiles []*v1alpha1.MetricProfile, 
 	var all []string
 	for i := range policy.Metrics {
 		if m := &policy.Metrics[i]; m.Activation != nil {
-			threshold := strconv.FormatFloat(m.Activation.Threshold, 'f', -1, 64)
-			all = append(all, fmt.Sprintf("metric %s is above %s, or has no valid sample for %.0f s", m.Name, threshold, m.Activation.MaxAge.Seconds()))
+			all = append(all, fmt.Sprintf("metric %s is above %s, or has no valid sample for %.0f s", m.Name, human.Exact(m.Activation.Threshold), m.Activation.MaxAge.Seconds()))
 		}
 	}
 	for _, s := range a.Spec.Schedules {

@@ -9,7 +9,7 @@ import (
 
 	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/convert"
-	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
 )
 
 // writeManifests writes the drafts as YAML, each with its profiles first.
@@ -91,29 +91,22 @@ func (r *result) writeReport(w io.Writer) {
 
 // writeNotes prints a note only once, however many drafts have it.
 func (r *result) writeNotes(w io.Writer, kind convert.NoteKind, heading string, withSources bool) {
-	var texts []string
-	sources := map[string][]input.Object{}
+	var notes human.Groups
 	for _, d := range r.Drafts {
 		for _, n := range d.Notes {
-			if n.Kind != kind {
-				continue
+			if n.Kind == kind {
+				notes.Add(n.Text, d.Source.String())
 			}
-			if sources[n.Text] == nil {
-				texts = append(texts, n.Text)
-			}
-			sources[n.Text] = append(sources[n.Text], d.Source)
 		}
 	}
-	if len(texts) == 0 {
+	if len(notes.Texts) == 0 {
 		return
 	}
 	fmt.Fprintln(w, heading)
-	for _, text := range texts {
+	for _, text := range notes.Texts {
 		fmt.Fprintln(w, "  -", text)
 		if withSources {
-			for _, s := range sources[text] {
-				fmt.Fprintln(w, "     ", s)
-			}
+			fmt.Fprintln(w, "     ", strings.Join(notes.Names[text], "\n      "))
 		}
 	}
 	fmt.Fprintln(w)

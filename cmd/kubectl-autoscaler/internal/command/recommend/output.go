@@ -44,7 +44,7 @@ func (o *options) writeManifests(fleet *result.Fleet) error {
 	}
 	// A finding can matter more than any manifest, and those without one would go unseen.
 	for _, f := range fleet.Findings() {
-		o.streams.Warn(advice.DisplayName(f.Workload) + ": " + findingText(f))
+		o.streams.Warn(strings.TrimSpace(advice.DisplayName(f.Workload) + ": " + f.Message + " " + f.Proposal()))
 	}
 	switch unchanged := len(fleet.Workloads) - len(documents); {
 	case unchanged == 1 && len(documents) == 0:
@@ -54,13 +54,6 @@ func (o *options) writeManifests(fleet *result.Fleet) error {
 	}
 	_, err := io.WriteString(o.streams.Out, strings.Join(documents, advice.DocumentSeparator))
 	return err
-}
-
-func findingText(f result.WorkloadFinding) string {
-	if lower := f.Workload.LowerMinimum; lower != nil && f.Kind == result.AtMinimum {
-		return f.Message + " " + advice.DescribeLowerMinimum(lower)
-	}
-	return f.Message
 }
 
 // document is a manifest with the comments above it.
@@ -85,7 +78,7 @@ func adviceToApply(w *result.Workload, asAutoScaler bool) *document {
 		d.comments = append(d.comments, "This AutoScaler is a dry run. For the steps to take over, run kubectl autoscaler handover "+input.Reference(w.Kind, w.Name)+".")
 		return d
 	case lower != nil && lower.Manifest != "":
-		comments := []string{advice.DisplayName(w) + ": " + strings.Join(lower.Changes, ", "), advice.DescribeLowerMinimum(lower)}
+		comments := []string{advice.DisplayName(w) + ": " + strings.Join(lower.Changes, ", "), lower.Describe()}
 		if r != nil {
 			comments = append(comments, notesOn(r, r.Best())...)
 		}
@@ -99,7 +92,7 @@ func adviceToApply(w *result.Workload, asAutoScaler bool) *document {
 func optionDocument(w *result.Workload, o *result.Option) *document {
 	comments := []string{
 		advice.DisplayName(w) + ": " + strings.Join(o.Changes, ", "),
-		"In a replay, these settings need " + advice.Compare(&o.Test, &w.Replay.Current.Test) + ".",
+		"In a replay, these settings need " + result.Compare(&o.Test, &w.Replay.Current.Test) + ".",
 	}
 	return &document{append(comments, notesOn(w.Replay, o)...), o.Manifest}
 }

@@ -8,13 +8,13 @@ import (
 	"slices"
 	"strings"
 	"text/tabwriter"
-	"time"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/advice"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/advice/result"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/verdict"
 )
 
 const none = "-"
@@ -50,8 +50,8 @@ func writeFindings(w io.Writer, fleet *result.Fleet) {
 	fmt.Fprintln(w, "Findings:")
 	for _, f := range findings {
 		fmt.Fprintf(w, "  - %s: %s\n", cli.Escape(advice.DisplayName(f.Workload)), cli.Escape(f.Message))
-		if lower := f.Workload.LowerMinimum; lower != nil && f.Kind == result.AtMinimum {
-			fmt.Fprintln(w, "   ", advice.DescribeLowerMinimum(lower))
+		if proposal := f.Proposal(); proposal != "" {
+			fmt.Fprintln(w, "   ", proposal)
 		}
 	}
 	fmt.Fprintln(w)
@@ -96,12 +96,12 @@ func optionCells(r *result.Replay, o *result.Option, ran string) []string {
 	return []string{
 		cores, ran, both("%.1f", today.Replicas, other.Replicas), both("%.1f", today.ShortMinutesPerDay, other.ShortMinutesPerDay),
 		both("%.0f%%", today.PeakUtilization, other.PeakUtilization), both("%.0f", today.ChangesPerDay, other.ChangesPerDay),
-		human.Duration(time.Duration(r.ReadyAfterSeconds * float64(time.Second))), changes,
+		human.Seconds(r.ReadyAfterSeconds), changes,
 	}
 }
 
 func writeSummary(w io.Writer, fleet *result.Fleet) {
-	t := &advice.Confirmed(fleet).Total
+	t := &fleet.Confirmed().Total
 	if len(fleet.Workloads) == 1 {
 		fmt.Fprintf(w, "\n%s\n", cli.Escape(fleet.Workloads[0].Reason))
 	} else if t.Replayed > 0 {
@@ -112,7 +112,7 @@ func writeSummary(w io.Writer, fleet *result.Fleet) {
 			fmt.Fprintf(w, "  With AutoScalers:  %s\n", describeSum(&t.WithAutoScalers, &t.Current))
 		}
 	}
-	for _, text := range []string{advice.DescribeWeek(t), advice.DescribeUnconfirmed(fleet), advice.DescribeLowerMinimums(t)} {
+	for _, text := range []string{t.DescribeWeek(), fleet.DescribeUnconfirmed(), t.LowerMinimums.Describe()} {
 		if text != "" && len(fleet.Workloads) > 1 {
 			fmt.Fprintln(w, text)
 		}
@@ -126,45 +126,45 @@ func writeSummary(w io.Writer, fleet *result.Fleet) {
 func describeSum(s, today *result.Sum) string {
 	text := fmt.Sprintf("%.1f replicas", s.Replicas)
 	if today != nil && today.Replicas > 0 {
-		text += fmt.Sprintf(" (%+.0f%%)", 100*(s.Replicas/today.Replicas-1))
+		text += " (" + verdict.Change(today.Replicas, s.Replicas) + ")"
 	}
 	if s.Cores > 0 {
 		text += fmt.Sprintf(", %.1f requested cores", s.Cores)
 	}
 	if today != nil && today.Cores > 0 {
-		text += fmt.Sprintf(" (%+.0f%%)", 100*(s.Cores/today.Cores-1))
+		text += " (" + verdict.Change(today.Cores, s.Cores) + ")"
 	}
 	return text + fmt.Sprintf(", %.0f minutes of shortage", s.ShortMinutes)
 }
 
 func writeNotes(w io.Writer, fleet *result.Fleet) {
-	var unread, notReplayed, warnings, assumptions notes
+	var unread, notReplayed, warnings, assumptions human.Groups
 	for _, text := range fleet.Errors {
-		unread.add(text, "")
+		unread.Add(text, "")
 	}
 	for i := range fleet.Workloads {
 		workload := &fleet.Workloads[i]
 		name, r := advice.DisplayName(workload), workload.Replay
 		if r == nil {
-			notReplayed.add(workload.Reason, name)
+			notReplayed.Add(workload.Reason, name)
 			continue
 		}
 		for _, text := range r.Warnings {
-			warnings.add(text, name)
+			warnings.Add(text, name)
 		}
-		assumptions.add(fmt.Sprintf("The earlier days start at %s. The later days are from %s to %s.", advice.FormatTime(r.Training.From), advice.FormatTime(r.Test.From), advice.FormatTime(r.Test.To)), name)
+		assumptions.Add(fmt.Sprintf("The earlier days start at %s. The later days are from %s to %s.", human.Time(r.Training.From), human.Time(r.Test.From), human.Time(r.Test.To)), name)
 		for _, text := range slices.Concat(r.Assumptions, fleet.Assumptions) {
-			assumptions.add(text, name)
+			assumptions.Add(text, name)
 		}
 	}
-	unread.write(w, "Autoscalers may be missing:", func([]string) string { return "" })
+	writeGroups(w, "Autoscalers may be missing:", unread, listNone)
 	if len(fleet.Workloads) > 1 {
-		notReplayed.write(w, "No advice:", listAll)
-		warnings.write(w, "Warnings:", listAll)
+		writeGroups(w, "No advice:", notReplayed, listAll)
+		writeGroups(w, "Warnings:", warnings, listAll)
 	} else {
-		warnings.write(w, "Warnings:", func([]string) string { return "" })
+		writeGroups(w, "Warnings:", warnings, listNone)
 	}
-	assumptions.write(w, "Assumptions:", func(names []string) string {
+	writeGroups(w, "Assumptions:", assumptions, func(names []string) string {
 		if len(names) == fleet.Total.Replayed {
 			return ""
 		}
@@ -174,30 +174,16 @@ func writeNotes(w io.Writer, fleet *result.Fleet) {
 
 func listAll(names []string) string { return strings.Join(names, ", ") }
 
-// notes has each text once, with the autoscalers that it applies to.
-type notes struct {
-	texts []string
-	names map[string][]string
-}
+func listNone([]string) string { return "" }
 
-func (n *notes) add(text, name string) {
-	if n.names == nil {
-		n.names = map[string][]string{}
-	}
-	if n.names[text] == nil {
-		n.texts = append(n.texts, text)
-	}
-	n.names[text] = append(n.names[text], name)
-}
-
-// write puts a line below each text, unless list returns "" for its names.
-func (n *notes) write(w io.Writer, heading string, list func(names []string) string) {
-	if len(n.texts) > 0 {
+// writeGroups puts a line below each text, unless list returns "" for its names.
+func writeGroups(w io.Writer, heading string, notes human.Groups, list func(names []string) string) {
+	if len(notes.Texts) > 0 {
 		fmt.Fprintf(w, "\n%s\n", heading)
 	}
-	for _, text := range n.texts {
+	for _, text := range notes.Texts {
 		fmt.Fprintln(w, "  -", cli.Escape(text))
-		if names := list(n.names[text]); names != "" {
+		if names := list(notes.Names[text]); names != "" {
 			fmt.Fprintln(w, "     ", cli.Escape(names))
 		}
 	}

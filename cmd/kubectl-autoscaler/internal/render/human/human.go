@@ -24,6 +24,14 @@ func Duration(d time.Duration) string {
 	return twoUnits(d, day, "d", time.Hour, "h")
 }
 
+// Seconds is Duration for a number of seconds.
+func Seconds[T int32 | int64 | float64](seconds T) string {
+	return Duration(time.Duration(float64(seconds) * float64(time.Second)))
+}
+
+// Time returns a time to the minute, in UTC.
+func Time(t time.Time) string { return t.UTC().Format("2006-01-02 15:04 MST") }
+
 // twoUnits rounds to the small unit, and leaves out a unit whose count is 0.
 func twoUnits(d, large time.Duration, largeName string, small time.Duration, smallName string) string {
 	d = d.Round(small)
@@ -43,7 +51,7 @@ func Number(v float64) string {
 	abs := math.Abs(v)
 	switch {
 	case math.IsNaN(v) || math.IsInf(v, 0):
-		return strconv.FormatFloat(v, 'f', -1, 64)
+		return Exact(v)
 	case v >= large:
 		return ">1000000000000000"
 	case v <= -large:
@@ -79,6 +87,23 @@ func Percent(v float64) string {
 	return trimmed(v, digits) + "%"
 }
 
+// Exact returns all digits of a number, without an exponent.
+func Exact(v float64) string { return strconv.FormatFloat(v, 'f', -1, 64) }
+
+// Rounded keeps three significant digits.
+func Rounded(v float64) string {
+	rounded, _ := strconv.ParseFloat(strconv.FormatFloat(v, 'g', 3, 64), 64) // the text is always a number
+	return Exact(rounded)
+}
+
+// Cores returns a rounded amount of CPU with its unit.
+func Cores(cores float64) string {
+	if text := Rounded(cores); text != "1" {
+		return text + " cores"
+	}
+	return "1 core"
+}
+
 // Count returns a number with its noun, for example "1 change" or "2 changes".
 func Count(n int, noun string) string {
 	if n != 1 {
@@ -112,22 +137,4 @@ func Abbreviate(names []string) string {
 		return strings.Join(names, ", ")
 	}
 	return fmt.Sprintf("%s and %d more", strings.Join(names[:shown], ", "), len(names)-shown)
-}
-
-// SameCost is what Cost returns for a difference that is too small to print.
-const SameCost = "the same replica-hours"
-
-// Cost compares two amounts of replica-hours for a verdict, as in "12% fewer replica-hours".
-func Cost(ours, theirs float64) string {
-	const tooSmall = 0.0001
-	switch difference := ours - theirs; {
-	case math.Abs(difference) <= tooSmall*theirs:
-		return SameCost
-	case theirs == 0:
-		return fmt.Sprintf("%.1f replica-hours instead of none", ours)
-	case difference > 0:
-		return Percent(100*difference/theirs) + " more replica-hours"
-	default:
-		return Percent(-100*difference/theirs) + " fewer replica-hours"
-	}
 }

@@ -11,8 +11,8 @@ import (
 	"slices"
 	"strings"
 
-	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/advice"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/advice/result"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/plot"
 )
 
@@ -43,12 +43,8 @@ var findingLabels = map[result.FindingKind]string{
 	result.AboveRequest: "Above its request", result.HeldByMemory: "Held by memory", result.AtMinimum: "At its minimum",
 }
 
-func newFindingRow(w *result.Workload, f result.Finding) findingRow {
-	row := findingRow{Name: fullName(w), Label: findingLabels[f.Kind], Kind: string(f.Kind), Message: f.Message}
-	if w.LowerMinimum != nil && f.Kind == result.AtMinimum {
-		row.Proposal = advice.DescribeLowerMinimum(w.LowerMinimum)
-	}
-	return row
+func newFindingRow(f result.WorkloadFinding) findingRow {
+	return findingRow{Name: fullName(f.Workload), Label: findingLabels[f.Kind], Kind: string(f.Kind), Message: f.Message, Proposal: f.Proposal()}
 }
 
 type outcomeCount struct {
@@ -60,18 +56,18 @@ type outcomeCount struct {
 // Write writes the page. It draws one workload at a time, so its memory does not grow with the fleet.
 func Write(w io.Writer, fleet *result.Fleet) error {
 	out := bufio.NewWriter(w)
-	confirmed := advice.Confirmed(fleet)
-	headline := strings.TrimSpace(verdict(&confirmed.Total, shortageOf(confirmed)) + " " + advice.DescribeUnconfirmed(fleet))
+	confirmed := fleet.Confirmed()
+	summary := strings.TrimSpace(headline(&confirmed.Total) + " " + fleet.DescribeUnconfirmed())
 	view := fleetView{
-		Fleet: fleet, StyleSheet: plot.StyleSheet(), Verdict: headline, Totals: totalRows(confirmed), Outcomes: countOutcomes(fleet.Workloads),
+		Fleet: fleet, StyleSheet: plot.StyleSheet(), Verdict: summary, Totals: totalRows(confirmed), Outcomes: countOutcomes(fleet.Workloads),
 	}
 	if !fleet.Run.Period.From.IsZero() {
-		view.Period = advice.FormatTime(fleet.Run.Period.From) + " to " + advice.FormatTime(fleet.Run.Period.To)
+		view.Period = human.Time(fleet.Run.Period.From) + " to " + human.Time(fleet.Run.Period.To)
 	}
 	for _, f := range fleet.Findings() {
-		view.Findings = append(view.Findings, newFindingRow(f.Workload, f.Finding))
+		view.Findings = append(view.Findings, newFindingRow(f))
 	}
-	view.TotalNotes = []string{advice.DescribeWeek(&confirmed.Total), advice.DescribeLowerMinimums(&fleet.Total)}
+	view.TotalNotes = []string{confirmed.Total.DescribeWeek(), fleet.Total.LowerMinimums.Describe()}
 	if err := templates.ExecuteTemplate(out, "head", view); err != nil {
 		return err
 	}

@@ -143,19 +143,19 @@ func TestWrite(t *testing.T) {
 	})
 }
 
-func TestVerdict(t *testing.T) {
-	today := result.Sum{Replicas: 10, Cores: 5, ShortMinutes: 90}
+func TestHeadline(t *testing.T) {
+	today := result.Sum{Replicas: 10, Cores: 5, ShortMinutes: 90, ShortMinutesPerDay: 2}
 	for want, total := range map[string]result.Total{
 		"No workload could be replayed.":                                    {},
 		"The search found no better settings for the 2 replayed workloads.": {Replayed: 2, Current: today, Recommended: today},
 		"Across 1 replayed workload, the suggested settings cost an additional 0.50 cores (10%), with 0.5 minutes of shortage a day instead of 2.0.": {
-			Replayed: 1, Current: today, Recommended: result.Sum{Replicas: 11, Cores: 5.5, ShortMinutes: 5},
+			Replayed: 1, Current: today, Recommended: result.Sum{Replicas: 11, Cores: 5.5, ShortMinutes: 5, ShortMinutesPerDay: 0.5},
 		},
 		"Across 1 replayed workload, the suggested settings save 2.0 replicas (20%), with 0.5 minutes of shortage a day instead of 2.0.": {
-			Replayed: 1, Current: result.Sum{Replicas: 10, ShortMinutes: 0.5}, Recommended: result.Sum{Replicas: 8},
+			Replayed: 1, Current: result.Sum{Replicas: 10, ShortMinutesPerDay: 2}, Recommended: result.Sum{Replicas: 8, ShortMinutesPerDay: 0.5},
 		},
 	} {
-		assert.Equal(t, want, verdict(&total, dailyShortage{today: 2, recommended: 0.5}))
+		assert.Equal(t, want, headline(&total))
 	}
 }
 

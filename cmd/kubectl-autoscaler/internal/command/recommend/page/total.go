@@ -5,9 +5,9 @@ import (
 	"math"
 	"slices"
 
-	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/advice"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/advice/result"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/verdict"
 )
 
 // The names of the options, in all tables and charts.
@@ -25,37 +25,21 @@ func totalRows(fleet *result.Fleet) []totalRow {
 	if total.Replayed == 0 {
 		return nil
 	}
-	row := func(name string, sum result.Sum, shortMinutes float64) totalRow {
+	row := func(name string, sum result.Sum) totalRow {
 		return totalRow{
 			Name: name, Cores: formatCores(sum.Cores), Replicas: fmt.Sprintf("%.1f", sum.Replicas),
-			Short: formatShortage(shortMinutes), Saving: savingOf(total.Current, sum).String(),
+			Short: formatShortage(sum.ShortMinutesPerDay), Saving: formatSaving(total.Current, sum),
 		}
 	}
-	short := shortageOf(fleet)
-	rows := []totalRow{row(currentName, total.Current, short.today), row(recommendedName, total.Recommended, short.recommended)}
+	rows := []totalRow{row(currentName, total.Current), row(recommendedName, total.Recommended)}
 	if slices.ContainsFunc(fleet.Workloads, func(w result.Workload) bool { return w.Replay != nil && w.Replay.AutoScaler != nil }) {
-		rows = append(rows, row("With AutoScalers where they do better", total.WithAutoScalers, short.withAutoScalers))
+		rows = append(rows, row("With AutoScalers where they do better", total.WithAutoScalers))
 	}
 	return rows
 }
 
-// dailyShortage is the sum of all workloads' minutes short of capacity per day. Their histories may differ in length.
-type dailyShortage struct{ today, recommended, withAutoScalers float64 }
-
-func shortageOf(fleet *result.Fleet) dailyShortage {
-	var sum dailyShortage
-	for _, w := range fleet.Workloads {
-		if r := w.Replay; r != nil {
-			sum.today += r.Current.Test.ShortMinutesPerDay
-			sum.recommended += r.Best().Test.ShortMinutesPerDay
-			sum.withAutoScalers += r.BestOverall().Test.ShortMinutesPerDay
-		}
-	}
-	return sum
-}
-
-// verdict sums up the fleet in one sentence.
-func verdict(total *result.Total, short dailyShortage) string {
+// headline sums up the fleet in one sentence.
+func headline(total *result.Total) string {
 	if total.Replayed == 0 {
 		return "No workload could be replayed."
 	}
@@ -64,41 +48,33 @@ func verdict(total *result.Total, short dailyShortage) string {
 		return fmt.Sprintf("The search found no better settings for the %s.", workloads)
 	}
 	cost := "cost the same"
-	switch s := savingOf(total.Current, total.Recommended); {
-	case s.amount > 0:
-		cost = "save " + s.String()
-	case s.amount < 0:
-		s.amount = -s.amount
-		cost = "cost an additional " + s.String()
+	switch before, after, unit := result.Sizes(total.Current, total.Recommended); {
+	case after < before:
+		cost = "save " + formatPart(before-after, before, unit)
+	case after > before:
+		cost = "cost an additional " + formatPart(after-before, before, unit)
 	}
-	return fmt.Sprintf("Across %s, the suggested settings %s, %s.", workloads, cost, advice.CompareShortage(short.recommended, short.today))
+	shortage := verdict.DailyShortages(total.Recommended.ShortMinutesPerDay, total.Current.ShortMinutesPerDay)
+	return fmt.Sprintf("Across %s, the suggested settings %s, %s.", workloads, cost, shortage)
 }
 
-// saving is how much less than today an option costs. It is negative if the option costs more.
-type saving struct {
-	amount, today float64
-	unit          string
-}
-
-// savingOf compares the requested cores, or the replicas if the CPU requests are unknown.
-func savingOf(today, option result.Sum) saving {
-	if today.Cores > 0 {
-		return saving{amount: today.Cores - option.Cores, today: today.Cores, unit: "cores"}
-	}
-	return saving{amount: today.Replicas - option.Replicas, today: today.Replicas, unit: "replicas"}
-}
-
-// String returns, for example, "1.5 cores (12%)".
-func (s saving) String() string {
-	if s.amount == 0 {
+// formatSaving says how much less than today an option costs. It is negative if the option costs more.
+func formatSaving(today, option result.Sum) string {
+	before, after, unit := result.Sizes(today, option)
+	if before == after {
 		return none
 	}
-	text := formatAmount(s.amount) + " " + s.unit
-	if s.today == 0 {
+	return formatPart(before-after, before, unit)
+}
+
+// formatPart returns, for example, "1.5 cores (12%)".
+func formatPart(part, whole float64, unit string) string {
+	text := formatAmount(part) + " " + unit
+	if whole == 0 {
 		return text
 	}
-	percent := human.Percent(100 * math.Abs(s.amount) / s.today)
-	if s.amount < 0 {
+	percent := human.Percent(100 * math.Abs(part) / whole)
+	if part < 0 {
 		percent = "-" + percent
 	}
 	return fmt.Sprintf("%s (%s)", text, percent)

@@ -5,7 +5,6 @@ import (
 	"html/template"
 	"image/color"
 	"strings"
-	"time"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/advice/result"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
@@ -66,14 +65,14 @@ func optionsOf(r *result.Replay) []option {
 func newWorkloadView(w *result.Workload) (*workloadView, error) {
 	view := &workloadView{Workload: w, FullName: fullName(w), OutcomeLabel: outcomeLabel(w.Outcome), Facts: factsOf(w), YAML: yamlOf(w)}
 	for _, f := range w.Findings {
-		view.FindingRows = append(view.FindingRows, newFindingRow(w, f))
+		view.FindingRows = append(view.FindingRows, newFindingRow(result.WorkloadFinding{Finding: f, Workload: w}))
 	}
 	r := w.Replay
 	if r == nil {
 		return view, nil
 	}
 	today, best := r.Current.Test, r.Best().Test
-	view.Saving = formatSaving(today, best)
+	view.Saving = savingOf(today, best)
 	view.Replicas, view.Short = fmt.Sprintf("%.1f", today.Replicas), formatShortage(today.ShortMinutesPerDay)
 	view.Changes, view.Peak = none, formatPeak(today)
 	if r.Recommended != nil {
@@ -83,7 +82,7 @@ func newWorkloadView(w *result.Workload) (*workloadView, error) {
 		view.Short += " → " + formatShortage(best.ShortMinutesPerDay)
 	}
 	if r.AutoScaler != nil && r.AutoScaler.Outcome == result.Change {
-		view.SavingWithAutoScaler = formatSaving(today, r.AutoScaler.Test)
+		view.SavingWithAutoScaler = savingOf(today, r.AutoScaler.Test)
 	}
 	view.TrainingDays, view.TestDays = formatPeriod(r.Training), formatPeriod(r.Test)
 	options := optionsOf(r)
@@ -113,9 +112,9 @@ func newOptionRow(o option, today result.Figures) optionRow {
 	row := optionRow{
 		Name: o.name, Color: plot.CSS(o.color),
 		Targets: strings.Join(targets, ", "), MinReplicas: fmt.Sprint(settings.MinReplicas), Forecast: "off",
-		Window:   human.Duration(time.Duration(settings.ScaleDownWindowSeconds) * time.Second),
+		Window:   human.Seconds(settings.ScaleDownWindowSeconds),
 		Replicas: fmt.Sprintf("%.1f", o.Test.Replicas), Peak: formatPeak(o.Test), Churn: fmt.Sprintf("%.0f", o.Test.ChangesPerDay),
-		Short: formatShortage(o.Test.ShortMinutesPerDay), Saving: formatSaving(today, o.Test),
+		Short: formatShortage(o.Test.ShortMinutesPerDay), Saving: savingOf(today, o.Test),
 	}
 	if settings.Forecast {
 		row.Forecast = "on"
@@ -144,7 +143,7 @@ func factsOf(w *result.Workload) []fact {
 		facts = append(facts, fact{"CPU request", formatAmount(p.Request) + " cores"}, fact{"Effective CPU limit", limit})
 	}
 	if r := w.Replay; r != nil {
-		facts = append(facts, fact{"New pods are ready after", human.Duration(time.Duration(r.ReadyAfterSeconds * float64(time.Second)))})
+		facts = append(facts, fact{"New pods are ready after", human.Seconds(r.ReadyAfterSeconds)})
 	}
 	return facts
 }
@@ -162,9 +161,8 @@ func yamlOf(w *result.Workload) string {
 
 func formatPeak(f result.Figures) string { return fmt.Sprintf("%.0f%%", f.PeakUtilization) }
 
-func formatSaving(today, option result.Figures) string {
-	sum := func(f result.Figures) result.Sum { return result.Sum{Replicas: f.Replicas, Cores: f.Cores} }
-	return savingOf(sum(today), sum(option)).String()
+func savingOf(today, option result.Figures) string {
+	return formatSaving(result.Sum{Replicas: today.Replicas, Cores: today.Cores}, result.Sum{Replicas: option.Replicas, Cores: option.Cores})
 }
 
 func formatPeriod(p result.Period) string {

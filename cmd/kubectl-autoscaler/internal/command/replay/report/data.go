@@ -224,7 +224,7 @@ func (d *jsonWriter) Close(summaries []simulate.Summary) error {
 	if err != nil {
 		return err
 	}
-	sentence, err := json.Marshal(verdict(d.opts, summaries))
+	sentence, err := json.Marshal(headline(d.opts, summaries))
 	if err != nil {
 		return err
 	}

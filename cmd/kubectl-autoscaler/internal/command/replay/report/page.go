@@ -81,7 +81,7 @@ func (p *htmlWriter) Close(summaries []simulate.Summary) error {
 		return err
 	}
 	return pageTemplate.Execute(p.w, pageData{
-		Title: r.opts.Title, Verdict: verdict(r.opts, summaries), From: timestamp(r.start), To: timestamp(r.end),
+		Title: r.opts.Title, Verdict: headline(r.opts, summaries), From: timestamp(r.start), To: timestamp(r.end),
 		StyleSheet: plot.StyleSheet(), Chart: svg, Tooltip: r.tooltip(timeline),
 		Names: r.opts.Autoscalers, IsComparison: r.opts.isComparison(),
 		Summary: summaryRows(r.opts, summaries), Changes: p.changes, Omitted: p.omitted,

@@ -56,7 +56,7 @@ func NewPNG(w io.Writer, s *Options) Writer { return newImageWriter(w, s, plot.W
 func newImageWriter(w io.Writer, s *Options, encode func(io.Writer, plot.Chart) error) Writer {
 	return &chartWriter{w: w, columns: newColumns(s), write: func(w io.Writer, r *results) error {
 		timeline := r.timeline()
-		timeline.Title, timeline.Summary = s.Title, verdict(s, r.summaries)
+		timeline.Title, timeline.Summary = s.Title, headline(s, r.summaries)
 		return encode(w, timeline)
 	}}
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/verdict"
 	"example.com/platform/autoscale-operator/scaling"
 	"example.com/platform/autoscale-operator/scaling/simulate"
 	"example.com/platform/autoscale-operator/scaling/simulate/hpa"
@@ -141,18 +142,11 @@ func ruleName(opts *Options, rule string) string {
 func summaryLine(opts *Options, autoscaler int, s *simulate.Summary) string {
 	parts := []string{fmt.Sprintf("%.1f replica-hours", s.ReplicaHours())}
 	if len(opts.Metrics) > 0 {
-		parts = append(parts, shortage(s.Under))
+		parts = append(parts, verdict.Shortage(s.Under))
 	}
 	parts = append(parts, human.Count(s.Ups+s.Downs, "change"))
 	if s.Flaps > 0 {
 		parts = append(parts, human.Count(s.Flaps, "flap"))
 	}
 	return opts.Autoscalers[autoscaler] + ": " + strings.Join(parts, ", ")
-}
-
-func shortage(d time.Duration) string {
-	if d == 0 {
-		return "never short of capacity"
-	}
-	return "short of capacity for " + human.Duration(d)
 }

@@ -69,7 +69,7 @@ func (t *table) Moment(*simulate.Moment) {}
 
 // Close writes the verdict, the changes that were held back, and the summary.
 func (t *table) Close(summaries []simulate.Summary) error {
-	sentence := verdict(t.opts, summaries)
+	sentence := headline(t.opts, summaries)
 	var err error
 	switch {
 	case t.isStreamed:

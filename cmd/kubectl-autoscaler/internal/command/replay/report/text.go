@@ -32,7 +32,7 @@ func (r *results) text() string {
 	}
 	level := func(replicas float64) int { return int(math.Ceil(replicas * textHeight / top)) }
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s\n\n", verdict(r.opts, r.summaries))
+	fmt.Fprintf(&b, "%s\n\n", headline(r.opts, r.summaries))
 	for of := range r.summaries {
 		fmt.Fprintf(&b, "%s\n", summaryLine(r.opts, of, &r.summaries[of]))
 		for row := textHeight; row > 0; row-- {

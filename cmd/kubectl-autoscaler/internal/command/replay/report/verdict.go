@@ -1,12 +1,11 @@
 package report
 
 import (
-	"cmp"
 	"fmt"
 	"io"
-	"math"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/verdict"
 	"example.com/platform/autoscale-operator/scaling/simulate"
 )
 
@@ -27,27 +26,22 @@ func (*verdictWriter) Step(*simulate.Step) error { return nil }
 
 // Close prints the verdict.
 func (v *verdictWriter) Close(summaries []simulate.Summary) error {
-	_, err := fmt.Fprintln(v.w, verdict(v.opts, summaries))
+	_, err := fmt.Fprintln(v.w, headline(v.opts, summaries))
 	return err
 }
 
-// verdict sums up a replay in one sentence. Its subject is the first autoscaler, with its forecast if that
+// headline sums up a replay in one sentence. Its subject is the first autoscaler, with its forecast if that
 // was replayed too.
-func verdict(opts *Options, summaries []simulate.Summary) string {
+func headline(opts *Options, summaries []simulate.Summary) string {
 	ours, hasLoad := &summaries[opts.WithForecast], len(opts.Metrics) > 0
-	var others []alternative
-	for i := range summaries {
-		if i != opts.WithForecast {
-			others = append(others, alternative{opts.Autoscalers[i], &summaries[i]})
-		}
-	}
 	sentence := opts.Autoscalers[opts.WithForecast] + " "
 	switch {
-	case len(others) == 1:
-		sentence += compare(ours, others[0], hasLoad)
-	case len(others) > 1 && hasLoad:
+	case len(summaries) == 2:
+		other := 1 - opts.WithForecast
+		sentence += compare(ours, &summaries[other], opts.Autoscalers[other], hasLoad)
+	case len(summaries) > 2 && hasLoad:
 		// The figures of several alternatives do not fit in a sentence. The summary has them.
-		sentence += describeAlone(ours, hasLoad) + ", so it " + rateAll(ours, others)
+		sentence += describeAlone(ours, hasLoad) + ", so it " + rateAll(opts, summaries)
 	default:
 		sentence += describeAlone(ours, hasLoad)
 	}
@@ -57,26 +51,27 @@ func verdict(opts *Options, summaries []simulate.Summary) string {
 	return sentence + "."
 }
 
-// alternative is an autoscaler that the subject of the verdict is compared with.
-type alternative struct {
-	name    string
-	summary *simulate.Summary
+// compare rates one autoscaler against another, and gives the figures of both.
+func compare(ours, theirs *simulate.Summary, theirName string, hasLoad bool) string {
+	cost := verdict.Cost(ours.ReplicaHours(), theirs.ReplicaHours())
+	if !hasLoad {
+		// Without a load, fewer replicas are not known to be better.
+		return fmt.Sprintf("used %s compared with %s", cost, theirName)
+	}
+	return fmt.Sprintf("%s %s (%s, %s)", verdict.Rating(ours, theirs), theirName, cost, verdict.Shortages(ours.Under, theirs.Under))
 }
 
 // rateAll names the alternatives with the same rating together.
-func rateAll(ours *simulate.Summary, others []alternative) string {
-	var ratings []string
-	names := map[string][]string{}
-	for _, other := range others {
-		r := rating(costAndRisk(ours, other.summary))
-		if names[r] == nil {
-			ratings = append(ratings, r)
+func rateAll(opts *Options, summaries []simulate.Summary) string {
+	var ratings human.Groups
+	for i, name := range opts.Autoscalers {
+		if i != opts.WithForecast {
+			ratings.Add(verdict.Rating(&summaries[opts.WithForecast], &summaries[i]), name)
 		}
-		names[r] = append(names[r], other.name)
 	}
-	clauses := make([]string, len(ratings))
-	for i, r := range ratings {
-		clauses[i] = r + " " + human.List(names[r], " and ")
+	var clauses []string
+	for _, rating := range ratings.Texts {
+		clauses = append(clauses, rating+" "+human.List(ratings.Names[rating], " and "))
 	}
 	return human.List(clauses, ", and ")
 }
@@ -84,57 +79,7 @@ func rateAll(ours *simulate.Summary, others []alternative) string {
 func describeAlone(s *simulate.Summary, hasLoad bool) string {
 	text := fmt.Sprintf("used %.1f replica-hours in %s", s.ReplicaHours(), human.Duration(s.Played))
 	if hasLoad && s.Unknown < s.Played {
-		text += " and was " + shortage(s.Under)
+		text += " and was " + verdict.Shortage(s.Under)
 	}
 	return text
-}
-
-// negligibleCost is the relative difference in replica-hours that makes neither autoscaler the better one.
-const negligibleCost = 0.005
-
-// compare rates one autoscaler against another by cost and shortage, and gives both figures.
-func compare(ours *simulate.Summary, other alternative, hasLoad bool) string {
-	theirs := other.summary
-	if !hasLoad {
-		// Without a load, fewer replicas are not known to be better.
-		return fmt.Sprintf("used %s compared with %s", human.Cost(ours.ReplicaHours(), theirs.ReplicaHours()), other.name)
-	}
-	cost, risk := costAndRisk(ours, theirs)
-	return fmt.Sprintf("%s %s (%s, %s)", rating(cost, risk), other.name, human.Cost(ours.ReplicaHours(), theirs.ReplicaHours()), compareShortage(ours, theirs, risk))
-}
-
-// costAndRisk compares the replica-hours and the time short of capacity, ignoring negligible differences.
-func costAndRisk(ours, theirs *simulate.Summary) (cost, risk int) {
-	if math.Abs(ours.ReplicaSeconds-theirs.ReplicaSeconds) > negligibleCost*theirs.ReplicaSeconds {
-		cost = cmp.Compare(ours.ReplicaSeconds, theirs.ReplicaSeconds)
-	}
-	if human.Duration(ours.Under) != human.Duration(theirs.Under) {
-		risk = cmp.Compare(ours.Under, theirs.Under)
-	}
-	return cost, risk
-}
-
-// rating takes -1, 0 or 1 for a cost and a risk that are lower, the same or higher.
-func rating(cost, risk int) string {
-	switch {
-	case cost == 0 && risk == 0:
-		return "did about as well as"
-	case cost <= 0 && risk <= 0:
-		return "did better than"
-	case cost >= 0 && risk >= 0:
-		return "did worse than"
-	case cost > 0:
-		return "was safer but more expensive than"
-	}
-	return "was cheaper but riskier than"
-}
-
-func compareShortage(ours, theirs *simulate.Summary, risk int) string {
-	switch {
-	case risk == 0 && ours.Under == 0:
-		return "neither short of capacity"
-	case risk == 0:
-		return "both " + shortage(ours.Under)
-	}
-	return fmt.Sprintf("short of capacity for %s instead of %s", human.Duration(ours.Under), human.Duration(theirs.Under))
 }

@@ -25,7 +25,7 @@ func TestVerdict(t *testing.T) {
 	} {
 		opts := about()
 		opts.Autoscalers = []string{"web", "hpa"}[:len(summaries)]
-		assert.Equal(t, want, verdict(opts, summaries))
+		assert.Equal(t, want, headline(opts, summaries))
 	}
 
 	t.Run("is about the run with a forecast if there is one", func(t *testing.T) {
@@ -33,15 +33,15 @@ func TestVerdict(t *testing.T) {
 		opts.Autoscalers, opts.WithForecast = []string{"plain", "hpa", "ours", "lean"}, 2
 		assert.Equal(t, "ours used 100.0 replica-hours in 24h and was short of capacity for 1m, "+
 			"so it did better than plain and hpa, and was safer but more expensive than lean.",
-			verdict(opts, []simulate.Summary{used(100, 9*time.Minute), used(200, time.Minute), used(100, time.Minute), used(50, time.Hour)}))
+			headline(opts, []simulate.Summary{used(100, 9*time.Minute), used(200, time.Minute), used(100, time.Minute), used(50, time.Hour)}))
 	})
 	t.Run("does not take an unknown load for one that was served", func(t *testing.T) {
 		blind := used(48, 0)
 		blind.Unknown = blind.Played
-		assert.Equal(t, "web used 48.0 replica-hours in 24h; the load was unknown for 24h (100%).", verdict(about(), []simulate.Summary{blind}))
+		assert.Equal(t, "web used 48.0 replica-hours in 24h; the load was unknown for 24h (100%).", headline(about(), []simulate.Summary{blind}))
 	})
 	t.Run("does not rate autoscalers without a load", func(t *testing.T) {
 		opts := &Options{Autoscalers: []string{"web", "other"}}
-		assert.Equal(t, "web used 50% fewer replica-hours compared with other.", verdict(opts, []simulate.Summary{used(24, 0), used(48, 0)}))
+		assert.Equal(t, "web used 50% fewer replica-hours compared with other.", headline(opts, []simulate.Summary{used(24, 0), used(48, 0)}))
 	})
 }

@@ -1,0 +1,78 @@
+package result
+
+import (
+	"fmt"
+	"strings"
+
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/verdict"
+)
+
+// Compare completes the sentence "These settings need ...".
+func Compare(chosen, today *Figures) string {
+	return verdict.CostThan(chosen.ReplicaHours, today.ReplicaHours) + " today's, " + verdict.DailyShortages(chosen.ShortMinutesPerDay, today.ShortMinutesPerDay)
+}
+
+// Proposal describes the lower minimum that goes with a finding, or returns "".
+func (f WorkloadFinding) Proposal() string {
+	if f.Kind != AtMinimum || f.Workload.LowerMinimum == nil {
+		return ""
+	}
+	return f.Workload.LowerMinimum.Describe()
+}
+
+// Describe explains a proposal, and how to get its manifest.
+func (l *LowerMinimum) Describe() string {
+	saved := fmt.Sprintf("%.1f replicas", l.SavedReplicas)
+	if l.SavedCores > 0 {
+		saved += " (" + human.Cores(l.SavedCores) + ")"
+	}
+	text := fmt.Sprintf("A minimum of %d instead of %d would save %s, and still leave spare pods for a rollout or a lost node.", l.To, l.From, saved)
+	if l.Manifest == "" {
+		text += fmt.Sprintf(" The current minimum may be meant for an event that the history does not show, such as a failover. If it is not, pass --lowest-minimum %d.", l.To)
+	}
+	return text
+}
+
+// Describe sums up the proposals of a fleet, or returns "" if there is none.
+func (l *LowerMinimumTotal) Describe() string {
+	if l.Count == 0 {
+		return ""
+	}
+	saved := fmt.Sprintf("%.1f replicas", l.SavedReplicas)
+	if l.SavedCores > 0 {
+		saved += fmt.Sprintf(" and %.1f requested cores", l.SavedCores)
+	}
+	return fmt.Sprintf("Not included: a lower minimum for %s would save %s.", human.Count(l.Count, "autoscaler"), saved)
+}
+
+// DescribeWeek sums up the saving over a whole week, or returns "" if the later days are that week.
+func (t *Total) DescribeWeek() string {
+	today, suggested := t.Week.Current, t.Week.Recommended
+	if today == suggested || today == t.Current && suggested == t.Recommended {
+		return ""
+	}
+	return "Over the last seven days, which include some that they were chosen on, the suggested settings change the " + describeChange(today, suggested) + "."
+}
+
+// DescribeUnconfirmed sums up the settings that Confirmed leaves out for the existing autoscalers, or returns "" if
+// there are none.
+func (f *Fleet) DescribeUnconfirmed() string {
+	var count int
+	for _, w := range f.Workloads {
+		if w.Replay != nil && isUnconfirmed(w.Replay.Recommended) {
+			count++
+		}
+	}
+	if count == 0 {
+		return ""
+	}
+	t := TotalOf(f.Workloads)
+	return fmt.Sprintf("Not included: unconfirmed settings for %s, which did not hold up on the later days and are not advised. Counting them too, as -o json does, would change the %s.",
+		human.Count(count, "autoscaler"), describeChange(t.Current, t.Recommended))
+}
+
+func describeChange(today, suggested Sum) string {
+	before, after, unit := Sizes(today, suggested)
+	return strings.Replace(unit, "cores", "requested cores", 1) + " by " + verdict.Change(before, after)
+}
