@@ -12,8 +12,8 @@ import (
 const (
 	// wholeRequest is the utilization of a pod that uses what it requests.
 	wholeRequest = 100
-	// defaultTolerance is how far above its target an HPA lets a pod go.
-	defaultTolerance = 0.1
+	// DefaultTolerance is how far above its target an HPA lets a pod go.
+	DefaultTolerance = 0.1
 	// finestTarget is the precision of an HPA's target.
 	finestTarget = 0.001
 	// beyondSeen is how much more than the pods have shown may be asked of them.
@@ -46,7 +46,7 @@ type targetRange struct {
 func newTargetRange(m *scaling.Metric, resource string, of *Metric) targetRange {
 	r := targetRange{
 		today: m.TargetPerReplica, highest: m.TargetPerReplica, unit: finestTarget,
-		tolerance: max(defaultTolerance, m.Behavior.ToleranceUp), isCPU: resource == string(v1alpha1.ResourceCPU),
+		tolerance: max(DefaultTolerance, m.Behavior.ToleranceUp), isCPU: resource == string(v1alpha1.ResourceCPU),
 	}
 	request := of.Request
 	if m.PerPod != nil && m.PerPod.RelativeToRequest {

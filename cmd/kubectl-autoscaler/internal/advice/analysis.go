@@ -44,11 +44,10 @@ func (an *analysis) run(ctx context.Context) (err error) {
 		return err
 	}
 	an.readMetrics()
+	unusedCapacity := an.setCapacities()
 	obstacle := an.whyNoReplay()
-	if obstacle == nil {
-		if err := an.setCapacities(); err != nil {
-			return err
-		}
+	if unusedCapacity != nil && obstacle == nil && an.isSingle {
+		return unusedCapacity
 	}
 	if err := an.readHistory(ctx, obstacle == nil); errors.As(err, new(shortHistoryError)) {
 		obstacle = err

@@ -22,8 +22,6 @@ const (
 	minAtMinimum, minAtMaximum, minHeldByMemory = 0.9, 0.02, 0.25
 	// farAboveRequest is the ratio of the usual CPU to the request from which the request is a finding.
 	farAboveRequest = 1.5
-	// defaultTolerance is how far from its target an HPA lets a metric go.
-	defaultTolerance = 0.1
 )
 
 func (an *analysis) describePod() {
@@ -78,7 +76,7 @@ func (an *analysis) tolerance(m *metric) float64 {
 	if given, err := v1alpha1.ParseShare(cmp.Or(behavior.ToleranceUp, an.autoscaler.effective.Spec.Behavior.ToleranceUp)); err == nil {
 		return given
 	}
-	return defaultTolerance
+	return tune.DefaultTolerance
 }
 
 func (an *analysis) findTargetOutOfReach() {
@@ -161,7 +159,7 @@ func (an *analysis) findMemory(ran tune.Counts) {
 			replicas, ratio := math.Round(ran.Replicas[row]), level/m.target()
 			// A few replicas cannot shrink by one even if memory is well below its target.
 			roundsUp := math.Ceil(ratio*replicas) >= replicas && an.neededForLoad(row) < replicas
-			if replicas > minimum && (ratio >= 1-defaultTolerance || roundsUp) {
+			if replicas > minimum && (ratio >= 1-tune.DefaultTolerance || roundsUp) {
 				held++
 			}
 		}
@@ -179,7 +177,7 @@ func (an *analysis) neededForLoad(row int) float64 {
 	var needed float64
 	for _, m := range an.metrics {
 		if isLoad(m) && m.target() > 0 {
-			needed = max(needed, math.Ceil(m.load[row].Value/m.target()/(1-defaultTolerance)))
+			needed = max(needed, math.Ceil(m.load[row].Value/m.target()/(1-tune.DefaultTolerance)))
 		}
 	}
 	return needed

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"runtime"
 	"slices"
+	"sync"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -67,8 +68,12 @@ type job struct {
 	period result.Period
 }
 
-// Analyze calls done after each autoscaler, from any goroutine. It returns an error only if it is interrupted.
-func Analyze(ctx context.Context, found *input.Listing, with Options, done func()) (*result.Fleet, error) {
+// Analyze calls progress at the start and after each autoscaler, one call at a time. It returns an error only if it is
+// interrupted.
+func Analyze(ctx context.Context, found *input.Listing, with Options, progress func(done int)) (*result.Fleet, error) {
+	var mu sync.Mutex
+	done := 0
+	progress(done)
 	a := &analyzer{Options: with, querySlots: make(chan struct{}, with.Concurrency), isSingle: len(found.Objects) == 1}
 	jobs := make([]job, len(found.Objects))
 	for i, o := range found.Objects {
@@ -84,7 +89,10 @@ func Analyze(ctx context.Context, found *input.Listing, with Options, done func(
 		workers.Go(func() error {
 			if ctx.Err() == nil {
 				fleet.Workloads[i] = a.finish(ctx, &jobs[i])
-				done()
+				mu.Lock()
+				defer mu.Unlock()
+				done++
+				progress(done)
 			}
 			return ctx.Err()
 		})

@@ -118,36 +118,20 @@ func whyNoQuery(m *metric) string {
 	return ""
 }
 
-// setCapacities applies --capacity.
+// setCapacities applies --capacity, and returns an error for a value that fits no metric.
 func (an *analysis) setCapacities() error {
-	for i := range an.Capacities {
-		c, isUsed := &an.Capacities[i], false
-		for j := range an.metrics {
-			if m := &an.metrics[j]; an.loadOf(c, m) > 0 {
-				m.capacity, m.given, isUsed = an.loadOf(c, m), c, true
-			}
-		}
-		if !isUsed && an.isSingle {
-			return an.unusedCapacityError(c)
+	capacities := make([]history.MetricCapacity, len(an.metrics))
+	for i, m := range an.metrics {
+		capacities[i].Name = m.spec.Name
+		if m.isCPU() { // memory targets are left alone, so a share does not apply to them
+			capacities[i].Usage, capacities[i].Request = m.usage, m.request
 		}
 	}
-	return nil
-}
-
-// loadOf returns a capacity in the unit of a metric's target, or 0 if it does not apply. Memory targets are left alone.
-func (an *analysis) loadOf(c *history.Capacity, m *metric) float64 {
-	if c.IsPercent && !m.isCPU() {
-		return 0
+	err := an.Capacities.Apply(capacities)
+	for i, c := range capacities {
+		an.metrics[i].capacity, an.metrics[i].given = c.Load, c.Given
 	}
-	return c.LoadFor(m.spec.Name, m.usage, m.request, len(an.metrics) == 1)
-}
-
-func (an *analysis) unusedCapacityError(c *history.Capacity) error {
-	var names []string
-	for _, m := range an.metrics {
-		names = append(names, m.spec.Name)
-	}
-	return c.Unused(names)
+	return err
 }
 
 // withChartProfile returns a Resource metric as the same metric from the chart's MetricProfile.

@@ -11,7 +11,6 @@ import (
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/advice/result"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/convert"
-	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/decode"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
 	"example.com/platform/autoscale-operator/internal/tune"
@@ -74,7 +73,7 @@ func (an *analysis) whyNoLoad(m *metric) error {
 		return skip("Metric %s %s.", name, reason)
 	case latencyWords.MatchString(source):
 		return skip("Metric %s is a latency. %s", name, notALoad)
-	case !isRate && !slices.ContainsFunc(an.Capacities, func(c history.Capacity) bool { return an.loadOf(&c, m) > 0 }):
+	case !isRate && m.given == nil:
 		return skip("Metric %s is not a rate, so it may be a result of the replicas that ran, like the length of a queue. If it is a load, pass what a pod can handle as --capacity %[1]s=LOAD.", name)
 	}
 	return nil

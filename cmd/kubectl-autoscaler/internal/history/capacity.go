@@ -61,24 +61,55 @@ func (f *Capacities) FirstLoad() string {
 	return ""
 }
 
-// LoadFor returns the capacity in the unit of a metric's target, or 0 if it does not apply to the metric. The request
-// is that of CPU in cores, and isOnly says that the autoscaler has no other metric.
-func (c *Capacity) LoadFor(name string, usage Usage, request float64, isOnly bool) float64 {
-	isCPU, isMeant := usage.Resource == v1alpha1.ResourceCPU, c.Metric == name || c.Metric == "" && isOnly
+// MetricCapacity is a metric that --capacity may apply to.
+type MetricCapacity struct {
+	Name  string
+	Usage Usage
+	// Request is that of CPU, in cores.
+	Request float64
+	// Apply sets Given to the value that applies, if any, and Load to that value in the unit of the metric's target.
+	Given *Capacity
+	Load  float64
+}
+
+// Apply sets the capacities of an autoscaler's metrics. It applies all values, and returns an error for the first one
+// that fits no metric.
+func (f *Capacities) Apply(metrics []MetricCapacity) (err error) {
+	for _, c := range *f {
+		isUsed := false
+		for i := range metrics {
+			if load := c.loadFor(&metrics[i], len(metrics) == 1); load > 0 {
+				metrics[i].Given, metrics[i].Load, isUsed = &c, load, true
+			}
+		}
+		if !isUsed && err == nil {
+			err = c.unused(metrics)
+		}
+	}
+	return err
+}
+
+// loadFor returns 0 if the capacity does not apply to the metric. isOnly says that the autoscaler has no other metric.
+func (c *Capacity) loadFor(m *MetricCapacity, isOnly bool) float64 {
+	isCPU, isMeant := m.Usage.Resource == v1alpha1.ResourceCPU, c.Metric == m.Name || c.Metric == "" && isOnly
 	switch {
 	case !isMeant && (c.Metric != "" || !c.IsPercent || !isCPU):
 		return 0
-	case !c.IsPercent || usage.IsRelative:
+	case !c.IsPercent || m.Usage.IsRelative:
 		return c.Value
 	case isCPU:
-		return c.Value / 100 * request
+		return c.Value / 100 * m.Request
 	}
 	return 0
 }
 
-// Unused returns the error for a capacity that applies to none of the metrics.
-func (c *Capacity) Unused(metrics []string) error {
-	fix := "write METRIC=LOAD, with one of the metrics " + strings.Join(metrics, ", ")
+// unused returns the error for a capacity that applies to none of the metrics.
+func (c *Capacity) unused(metrics []MetricCapacity) error {
+	var names []string
+	for _, m := range metrics {
+		names = append(names, m.Name)
+	}
+	fix := "write METRIC=LOAD, with one of the metrics " + strings.Join(names, ", ")
 	if c.IsPercent {
 		return fmt.Errorf("--capacity %s is a share of the CPU request, but there is no such CPU metric, or the request is not known; %s", c.Text, fix)
 	}

@@ -139,13 +139,13 @@ func (o *options) run(ctx context.Context, args []string) error {
 	if err := o.connect(ctx); err != nil {
 		return err
 	}
-	progress := newProgress(o.streams.Err, len(found.Objects))
+	bar := cli.NewProgress(o.streams.Err)
 	fleet, err := advice.Analyze(ctx, found, advice.Options{
 		Inventory: found.Inventory, ChartProfiles: platform.ChartProfiles, Source: o.source, Concurrency: o.concurrency,
 		Capacities: o.capacities, ReadyAfter: o.readyAfter.Value, LowestMinimum: o.lowestMinimum, Endpoint: o.endpoint,
 		Search: tune.Options{MaxShortage: o.maxShortage.Value, Reserve: o.reserve.Value},
-	}, progress.advance)
-	progress.clear()
+	}, func(done int) { o.showProgress(bar, done, len(found.Objects)) })
+	bar.Clear()
 	if err != nil {
 		return err
 	}
@@ -154,6 +154,17 @@ func (o *options) run(ctx context.Context, args []string) error {
 		fleet.Run.Cluster = o.input.Kube.Context()
 	}
 	return o.report(fleet)
+}
+
+// showProgress writes a few lines if there is no terminal for a bar.
+func (o *options) showProgress(bar *cli.Progress, done, total int) {
+	const maxLines = 10
+	switch label := fmt.Sprintf("%d of %d autoscalers", done, total); {
+	case bar != nil:
+		bar.Show(float64(done)/float64(total), label)
+	case total > 1 && done > 0 && maxLines*done/total > maxLines*(done-1)/total:
+		fmt.Fprintln(o.streams.Err, label, "done")
+	}
 }
 
 // checkSingleFlags rejects the flags that describe one workload if there are several.

@@ -10,7 +10,6 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
-	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input"
 	"example.com/platform/autoscale-operator/internal/tune"
 	"example.com/platform/autoscale-operator/scaling/simulate"
@@ -131,12 +130,12 @@ func (s *scenario) metricIndexes(other *scenario) ([]int, error) {
 	own, theirs := s.autoscaler.Spec.Metrics, other.autoscaler.Spec.Metrics
 	var indexes []int
 	for j := range theirs {
-		name, wanted := theirs[j].Name, history.UsageOf(&theirs[j], other.profiles[j])
+		name, wanted := theirs[j].Name, other.usage(j)
 		if id := theirs[j].SourceMetric(); id != nil && !other.isAutoScaler() {
 			name = id.Name
 		}
 		i := slices.IndexFunc(inOrder(len(own)), func(i int) bool {
-			usage := history.UsageOf(&own[i], s.profiles[i])
+			usage := s.usage(i)
 			if usage.Resource != "" && wanted.Resource != "" {
 				return usage == wanted
 			}

@@ -195,17 +195,16 @@ func (o *options) simulate(ctx context.Context, in *scenario, baselines []baseli
 		replicas = o.replicas
 	}
 	out := bufio.NewWriterSize(o.streams.Out, 64<<10)
-	writer := formats[o.output](out, opts)
-	to := &recorder{Writer: writer, summaries: make([]simulate.Summary, len(autoscalers)), progress: newProgress(o.streams, o.output, load.FractionRead)}
+	to := o.newRecorder(formats[o.output](out, opts), len(autoscalers), load)
 	err = simulate.Run(ctx, simulate.Options{
 		Start: load.Start(), Capacities: in.capacities, Replicas: replicas, ReadyAfter: o.readyAfter,
 		Faults: simulate.Faults{Failing: *o.fail.Value, Late: *o.late.Value},
 	}, load, autoscalers, to)
-	to.progress.clear()
+	to.progress.Clear()
 	if err != nil {
 		return err
 	}
-	if err := writer.Close(to.summaries); err != nil {
+	if err := to.Close(to.summaries); err != nil {
 		return err
 	}
 	if err := out.Flush(); err != nil {
@@ -215,20 +214,6 @@ func (o *options) simulate(ctx context.Context, in *scenario, baselines []baseli
 		fmt.Fprintln(o.streams.Err, in.explainForecast(&to.summaries[0], &to.summaries[opts.WithForecast]))
 	}
 	return nil
-}
-
-// recorder accumulates summaries and forwards steps to the report.
-type recorder struct {
-	report.Writer
-	summaries []simulate.Summary
-	progress  *progress
-}
-
-// Step implements simulate.Recorder.
-func (r *recorder) Step(s *simulate.Step) error {
-	r.progress.step(s.At)
-	r.summaries[s.Of].Add(s)
-	return r.Writer.Step(s)
 }
 
 func inOrder(n int) []int {
