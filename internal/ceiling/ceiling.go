@@ -29,7 +29,7 @@ type Use struct{ Quiet, Busy float64 }
 // use has the recorded use by container, and may be nil. Without it, the container with the largest request is taken
 // to do the work and the others to use nothing, because a sidecar's limit is often far above anything that it uses.
 func Cores(pod *corev1.PodSpec, container string, use map[string]Use) float64 {
-	all := containers(pod, container)
+	all := Containers(pod, container)
 	if len(all) == 0 {
 		return 0
 	}
@@ -62,22 +62,6 @@ func Cores(pod *corev1.PodSpec, container string, use map[string]Use) float64 {
 	return slices.Min(ceilings)
 }
 
-// Request returns the CPU request of a pod, or of one of its containers, in cores. It is 0 if a container has none,
-// because an autoscaler cannot compute a utilization then.
-func Request(pod *corev1.PodSpec, container string) float64 {
-	if container == "" && pod.Resources != nil && !pod.Resources.Requests.Cpu().IsZero() {
-		return pod.Resources.Requests.Cpu().AsApproximateFloat64()
-	}
-	var sum float64
-	for _, c := range containers(pod, container) {
-		if request(c) == 0 {
-			return 0
-		}
-		sum += request(c)
-	}
-	return sum
-}
-
 // OutOfReach reports whether saturated pods stay within the tolerance of a target. The target and the ceiling have the
 // same unit, and a ceiling of 0 means that there is none.
 func OutOfReach(target, tolerance, ceiling float64) bool {
@@ -99,8 +83,8 @@ func request(c *corev1.Container) float64 {
 	return c.Resources.Limits.Cpu().AsApproximateFloat64()
 }
 
-// containers returns those that run for the pod's whole life, or only the one with the name.
-func containers(pod *corev1.PodSpec, name string) []*corev1.Container {
+// Containers returns those that run for the pod's whole life, or only the one with the name if that is not "".
+func Containers(pod *corev1.PodSpec, name string) []*corev1.Container {
 	var all []*corev1.Container
 	for i := range pod.Containers {
 		all = append(all, &pod.Containers[i])

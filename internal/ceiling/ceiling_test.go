@@ -55,12 +55,6 @@ func TestCores(t *testing.T) {
 	}
 }
 
-func TestRequest(t *testing.T) {
-	assert.InDelta(t, 0.6, ceiling.Request(pod(resources("", "500m"), resources("100m", "2")), ""), 1e-9, "a limit stands in for a missing request")
-	assert.Zero(t, ceiling.Request(pod(resources("1", ""), resources("", "")), ""))
-	assert.Equal(t, 1.0, ceiling.Request(pod(resources("1", ""), resources("", "")), "app"))
-}
-
 func TestTargets(t *testing.T) {
 	assert.True(t, ceiling.OutOfReach(83, 0.1, 86))
 	assert.True(t, ceiling.OutOfReach(100, 0.1, 110), "the tolerance includes its end")

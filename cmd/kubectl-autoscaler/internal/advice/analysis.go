@@ -2,7 +2,6 @@ package advice
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -33,11 +32,6 @@ type analysis struct {
 	period result.Period
 }
 
-// shortHistoryError means that there is too little history for a result.
-type shortHistoryError string
-
-func (e shortHistoryError) Error() string { return string(e) }
-
 // run gathers the findings, and then the advice if the autoscaler can be replayed. An error leaves the findings in place.
 func (an *analysis) run(ctx context.Context) (err error) {
 	if an.pods, err = an.readPods(ctx, an.autoscaler); err != nil {
@@ -49,7 +43,7 @@ func (an *analysis) run(ctx context.Context) (err error) {
 	if unusedCapacity != nil && obstacle == nil && an.isSingle {
 		return unusedCapacity
 	}
-	if err := an.readHistory(ctx, obstacle == nil); errors.As(err, new(shortHistoryError)) {
+	if err := an.readHistory(ctx, obstacle == nil); outcomeAfter(err) == result.TooLittleHistory {
 		obstacle = err
 	} else if err != nil {
 		return err
@@ -81,7 +75,7 @@ func (an *analysis) replay(ctx context.Context) error {
 func (an *analysis) advise(ctx context.Context, tuner *tune.Tuner) error {
 	today := tuner.Today()
 	an.period = result.Period{From: today.Earlier.From, To: today.Later.To}
-	tooShort := shortHistoryError(fmt.Sprintf("The load is known for %s, and a result needs %s.", formatDays(today.Known), formatDays(tune.MinHistory)))
+	tooShort := tooLittleHistory("The load is known for %s, and a result needs %s.", formatDays(today.Known), formatDays(tune.MinHistory))
 	if today.Known < minFindingHistory {
 		return tooShort
 	}

@@ -148,7 +148,7 @@ func TestCheckReplay(t *testing.T) {
 			an := newAnalysis(t, hpaWith(2, cpuAt50), guaranteed).record(10, tc.cpu, 0)
 			tc.change(an.recorded)
 			err := an.replay(t.Context())
-			require.ErrorAs(t, err, new(mismatchError))
+			require.Equal(t, result.Mismatch, outcomeAfter(err))
 			assert.ErrorContains(t, err, tc.want)
 		})
 	}

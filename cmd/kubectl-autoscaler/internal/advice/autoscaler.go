@@ -7,9 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
@@ -31,16 +29,6 @@ type autoscaler struct {
 	draft *convert.Draft
 	hpa   *tune.HPA
 }
-
-// skipError is the reason why an autoscaler cannot be replayed, although nothing failed.
-type skipError string
-
-func (e skipError) Error() string { return string(e) }
-
-func skip(format string, args ...any) error { return skipError(fmt.Sprintf(format, args...)) }
-
-// behaviorPath is where a ScaledObject has the behavior of its HPA.
-var behaviorPath = []string{"spec", "advanced", "horizontalPodAutoscalerConfig", "behavior"}
 
 func (a *analyzer) readAutoscaler(ctx context.Context, from input.Object) (*autoscaler, error) {
 	if from.GetKind() == input.KindAutoScaler {
@@ -70,9 +58,8 @@ func (a *analyzer) readAutoscaler(ctx context.Context, from input.Object) (*auto
 		}
 		converted.profiles = append(converted.profiles, profile)
 	}
-	behavior, err := converted.hpaBehavior()
-	converted.hpa = &tune.HPA{Behavior: behavior}
-	return converted, err
+	converted.hpa = &tune.HPA{Behavior: draft.Behavior}
+	return converted, nil
 }
 
 // describeConversionError rewords an error of handover for a user who did not ask for an AutoScaler. An HPA's fields
@@ -83,17 +70,6 @@ func describeConversionError(from input.Object, err error) string {
 		return strings.ReplaceAll(err.Error(), rejected, "")
 	}
 	return strings.ReplaceAll(err.Error(), rejected, "the replay converts it to an AutoScaler, which is invalid: ")
-}
-
-func (a *autoscaler) hpaBehavior() (behavior *autoscalingv2.HorizontalPodAutoscalerBehavior, err error) {
-	if a.draft.HPA != nil {
-		return a.draft.HPA.Spec.Behavior, nil
-	}
-	fields, _, err := unstructured.NestedFieldNoCopy(a.UnstructuredContent(), behaviorPath...)
-	if err == nil {
-		err = decode.Into(fields, &behavior)
-	}
-	return behavior, err
 }
 
 // target returns the kind and the name of the scaled object.

@@ -5,7 +5,6 @@ package advice
 import (
 	"cmp"
 	"context"
-	"errors"
 	"runtime"
 	"slices"
 	"sync"
@@ -149,16 +148,8 @@ func (a *analyzer) finish(ctx context.Context, j *job) result.Workload {
 		err = an.run(ctx)
 		j.period = an.period
 	}
-	if err == nil {
-		return w
-	}
-	w.Outcome, w.Reason = result.Failed, err.Error()
-	if _, ok := errors.AsType[skipError](err); ok {
-		w.Outcome = result.Skipped
-	} else if _, ok := errors.AsType[shortHistoryError](err); ok {
-		w.Outcome = result.TooLittleHistory
-	} else if _, ok := errors.AsType[mismatchError](err); ok {
-		w.Outcome = result.Mismatch
+	if err != nil {
+		w.Outcome, w.Reason = outcomeAfter(err), err.Error()
 	}
 	return w
 }

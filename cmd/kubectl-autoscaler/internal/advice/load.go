@@ -41,7 +41,7 @@ func (an *analysis) readHistory(ctx context.Context, withLoad bool) (err error) 
 func (an *analysis) readLoad(ctx context.Context) (err error) {
 	load, err := an.Source.Open(ctx, an.subject())
 	if errors.Is(err, series.ErrEmptyRange) && an.Source.Prometheus != "" {
-		return shortHistoryError(fmt.Sprintf("Prometheus has no history: %v.", err))
+		return tooLittleHistory("Prometheus has no history: %v.", err)
 	}
 	if err != nil {
 		return err

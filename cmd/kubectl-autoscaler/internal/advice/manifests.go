@@ -21,6 +21,9 @@ import (
 // DocumentSeparator stands between two manifests.
 const DocumentSeparator = "---\n"
 
+// behaviorPath is where a ScaledObject has the behavior of its HPA.
+var behaviorPath = []string{"spec", "advanced", "horizontalPodAutoscalerConfig", "behavior"}
+
 // ownManifest returns the existing autoscaler with other settings.
 func (an *analysis) ownManifest(today, chosen tune.Settings) (string, error) {
 	switch a := an.autoscaler; a.GetKind() {

@@ -2,6 +2,7 @@ package advice
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"math"
 	"regexp"
@@ -16,12 +17,33 @@ import (
 	"example.com/platform/autoscale-operator/internal/tune"
 )
 
-// mismatchError means that the history or its replay does not describe what ran.
-type mismatchError string
+// obstacleError is the reason why an autoscaler gets no advice, although nothing failed.
+type obstacleError struct {
+	outcome result.Outcome
+	reason  string
+}
 
-func (e mismatchError) Error() string { return string(e) }
+func (e *obstacleError) Error() string { return e.reason }
 
-func mismatch(format string, args ...any) error { return mismatchError(fmt.Sprintf(format, args...)) }
+func skip(format string, args ...any) error {
+	return &obstacleError{result.Skipped, fmt.Sprintf(format, args...)}
+}
+
+func mismatch(format string, args ...any) error {
+	return &obstacleError{result.Mismatch, fmt.Sprintf(format, args...)}
+}
+
+func tooLittleHistory(format string, args ...any) error {
+	return &obstacleError{result.TooLittleHistory, fmt.Sprintf(format, args...)}
+}
+
+// outcomeAfter returns the outcome of an analysis that ended with an error.
+func outcomeAfter(err error) result.Outcome {
+	if obstacle, ok := errors.AsType[*obstacleError](err); ok {
+		return obstacle.outcome
+	}
+	return result.Failed
+}
 
 const notALoad = "That is a result of the replicas that ran, so it cannot be replayed as a load."
 
@@ -34,7 +56,7 @@ var (
 
 func isLoad(m metric) bool { return m.usage.Resource != v1alpha1.ResourceMemory }
 
-// whyNoReplay returns a skipError unless every metric has a history that can be replayed. A single one that cannot
+// whyNoReplay returns an obstacle unless every metric has a history that can be replayed. A single one that cannot
 // may decide the count at any time, and then no saving on the others comes true.
 func (an *analysis) whyNoReplay() error {
 	for _, t := range an.autoscaler.triggers() {

@@ -59,7 +59,7 @@ func podsFromTemplate(target *unstructured.Unstructured) *pods {
 		return &pods{}
 	}
 	pod := corev1.Pod{Spec: template.Spec}
-	for _, c := range containersOf(&pod) {
+	for _, c := range ceiling.Containers(&pod.Spec, "") {
 		defaultRequests(&c.Resources)
 	}
 	return &pods{items: []corev1.Pod{pod}}
@@ -75,20 +75,6 @@ func defaultRequests(r *corev1.ResourceRequirements) {
 			r.Requests[name] = limit
 		}
 	}
-}
-
-// containersOf returns the containers that run for the pod's whole life.
-func containersOf(pod *corev1.Pod) []*corev1.Container {
-	var all []*corev1.Container
-	for i := range pod.Spec.Containers {
-		all = append(all, &pod.Spec.Containers[i])
-	}
-	for i := range pod.Spec.InitContainers {
-		if c := &pod.Spec.InitContainers[i]; c.RestartPolicy != nil && *c.RestartPolicy == corev1.ContainerRestartPolicyAlways {
-			all = append(all, c)
-		}
-	}
-	return all
 }
 
 // setRunning replaces the template with the pods that are not ending, if there are any.

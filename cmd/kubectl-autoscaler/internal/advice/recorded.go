@@ -6,8 +6,6 @@ import (
 	"slices"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
-
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history"
 	"example.com/platform/autoscale-operator/internal/ceiling"
 	"example.com/platform/autoscale-operator/internal/stats"
@@ -96,9 +94,8 @@ func (an *analysis) knowsPods() bool {
 	if an.pods.areRunning || len(an.pods.items) == 0 {
 		return an.pods.areRunning
 	}
-	known := containersOf(&an.pods.items[0])
 	for name := range containerUse(an.recorded) {
-		if !slices.ContainsFunc(known, func(c *corev1.Container) bool { return c.Name == name }) {
+		if name == "" || len(ceiling.Containers(&an.pods.items[0].Spec, name)) == 0 {
 			return false
 		}
 	}

@@ -2,8 +2,8 @@ package advice
 
 import (
 	"context"
-	"errors"
 
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/advice/result"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input"
 )
 
@@ -15,7 +15,7 @@ func Describe(ctx context.Context, inventory input.Inventory, from input.Object)
 		return nil, err
 	}
 	p, err := a.readPods(ctx, of)
-	if _, isMissing := errors.AsType[skipError](err); isMissing {
+	if outcomeAfter(err) == result.Skipped {
 		p, err = &pods{problem: "the workload does not exist"}, nil
 	}
 	if err != nil {

@@ -17,6 +17,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/decode"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/manifest"
 	"example.com/platform/autoscale-operator/webhook"
 )
@@ -49,15 +50,6 @@ func applyResponse(result admission.Response, text []byte, to *unstructured.Unst
 	return to.UnmarshalJSON(text)
 }
 
-// toTyped decodes an object as the operator does.
-func toTyped(u *unstructured.Unstructured, into any) error {
-	text, err := json.Marshal(u.Object)
-	if err != nil {
-		return err
-	}
-	return json.Unmarshal(text, into)
-}
-
 // addUndecodable adds nothing if the schema has reported the cause.
 func (i *item) addUndecodable(err error) {
 	if !i.refused {
@@ -68,7 +60,7 @@ func (i *item) addUndecodable(err error) {
 // admitProfile calls the MetricProfile webhook. Without --config, any endpoint is accepted.
 func (c *checker) admitProfile(ctx context.Context, i *item) {
 	var p v1alpha1.MetricProfile
-	if err := toTyped(i.object, &p); err != nil || i.refused && p.DecodeError != "" {
+	if err := decode.Into(i.object.Object, &p); err != nil || i.refused && p.DecodeError != "" {
 		i.addUndecodable(err)
 		return
 	}
@@ -90,7 +82,7 @@ func (c *checker) admitProfile(ctx context.Context, i *item) {
 // admitAutoScaler calls the AutoScaler webhook as if all earlier objects had been created.
 func (c *checker) admitAutoScaler(ctx context.Context, i *item) {
 	var a v1alpha1.AutoScaler
-	if err := toTyped(i.object, &a); err != nil || i.refused && a.DecodeError != "" {
+	if err := decode.Into(i.object.Object, &a); err != nil || i.refused && a.DecodeError != "" {
 		i.addUndecodable(err)
 		return
 	}

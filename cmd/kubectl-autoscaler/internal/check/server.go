@@ -49,12 +49,8 @@ func (o *Options) checkOnServer(ctx context.Context, r *repository, items []*ite
 	}
 	s := &server{warnings: &warningCollector{}}
 	config.WarningHandler = s.warnings
-	scheme, err := kube.NewScheme()
-	if err != nil {
+	if s.client, err = kube.NewClient(config); err != nil {
 		return err
-	}
-	if s.client, err = client.New(config, client.Options{Scheme: scheme}); err != nil {
-		return fmt.Errorf("reach the cluster at %s: %w", config.Host, err)
 	}
 	var failed []error
 	var connErr error

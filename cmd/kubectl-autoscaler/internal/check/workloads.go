@@ -14,6 +14,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding/workload"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/decode"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/manifest"
 )
 
@@ -142,7 +143,7 @@ func workloadOf(d workloadDocument) (client.Object, error) {
 		} `json:"spec"`
 	}
 	// A custom resource may use spec.template for something other than a pod.
-	if err := toTyped(d.Object, &fields); err != nil && d.id().key.IsDeployment() {
+	if err := decode.Into(d.Object.Object, &fields); err != nil && d.id().key.IsDeployment() {
 		return nil, err
 	}
 	reduced, err := d.kind.Reduce()(d.Object.DeepCopy())
@@ -171,7 +172,8 @@ func newWorkload(d workloadDocument, pod podFields) (client.Object, error) {
 		return nil, err
 	}
 	obj := d.kind.NewObject()
-	return obj, toTyped(d.Object, obj)
+	err = decode.Into(d.Object.Object, &obj)
+	return obj, err
 }
 
 type podFields struct {

@@ -11,7 +11,6 @@ import (
 	"fmt"
 	"slices"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"example.com/platform/autoscale-operator/binding/workload"
@@ -35,8 +34,6 @@ type Result struct {
 	Drafts []*Draft
 	// Failures say what could not be converted, and why.
 	Failures []string
-	// Generated counts the HPAs that were skipped because their ScaledObject is in the input.
-	Generated int
 }
 
 type objectKey struct{ namespace, name string }
@@ -45,18 +42,7 @@ type objectKey struct{ namespace, name string }
 func All(ctx context.Context, sources []input.Object, with Settings) *Result {
 	r := &Result{}
 	with.Neighbors = slices.DeleteFunc(slices.Clone(with.Neighbors), func(u *unstructured.Unstructured) bool { return !isCanary(u) && !isAtZero(u) })
-	scaledObjects := map[objectKey]bool{}
 	for _, s := range sources {
-		if s.GetKind() == input.KindScaledObject {
-			scaledObjects[objectKey{s.GetNamespace(), s.GetName()}] = true
-		}
-	}
-	for _, s := range sources {
-		owner := metav1.GetControllerOf(s)
-		if s.GetKind() == input.KindHPA && owner != nil && owner.Kind == input.KindScaledObject && scaledObjects[objectKey{s.GetNamespace(), owner.Name}] {
-			r.Generated++
-			continue
-		}
 		if ctx.Err() != nil {
 			break
 		}

@@ -29,6 +29,8 @@ type Draft struct {
 	Notes      []Note
 	// HPA is the source as autoscaling/v2, or nil for a ScaledObject. Its metrics are in the order of the draft's.
 	HPA *autoscalingv2.HorizontalPodAutoscaler
+	// Behavior is that of the HPA, or of the one that KEDA would create. It may be nil.
+	Behavior *autoscalingv2.HorizontalPodAutoscalerBehavior
 	// Untranslated has a sentence for each trigger or formula whose load the draft lacks.
 	Untranslated []string
 	// Triggers has, for each metric, the index of the ScaledObject's trigger that it came from, or FromFormula.

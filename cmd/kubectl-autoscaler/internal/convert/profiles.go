@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history"
 	"example.com/platform/autoscale-operator/scaling/spec"
 )
 
@@ -78,22 +79,11 @@ func (d *Draft) addAsProfile(m *v1alpha1.MetricSpec) error {
 	return d.addGuessedProfile(m.External.Metric, "", target.Type, value)
 }
 
-// resourceProfiles are the chart's MetricProfiles for each resource: one in percent of the request, and one
-// in cores or bytes.
-var resourceProfiles = map[v1alpha1.ResourceName]struct{ share, amount string }{
-	v1alpha1.ResourceCPU:    {"cpu", "cpu-cores"},
-	v1alpha1.ResourceMemory: {"memory", "memory-bytes"},
-}
-
 func (d *Draft) addChartProfile(resource v1alpha1.ResourceName, targetType v1alpha1.MetricTargetType, value float64) error {
-	profiles, known := resourceProfiles[resource]
-	if !known {
+	if resource != v1alpha1.ResourceCPU && resource != v1alpha1.ResourceMemory {
 		return fmt.Errorf("the resource %q is not supported: use cpu or memory", resource)
 	}
-	profile := profiles.amount
-	if targetType == v1alpha1.TargetUtilization {
-		profile = profiles.share
-	}
+	profile := history.Usage{Resource: resource, IsRelative: targetType == v1alpha1.TargetUtilization}.ChartProfile()
 	target, err := formatTarget(value)
 	if err != nil {
 		return err

@@ -47,12 +47,7 @@ func (f *Connection) Server(address string) (*series.Server, error) {
 	}
 	endpoint.SetBasicAuth(u.User)
 	u.User = nil
-	endpoint.Name, endpoint.URL = "prometheus", strings.TrimSuffix(u.String(), "/")
-	server, err := series.NewServer(endpoint)
-	if err != nil {
-		return nil, fmt.Errorf("--prometheus: %w", err)
-	}
-	return server, nil
+	return newServer(endpoint, strings.TrimSuffix(u.String(), "/"))
 }
 
 // ServerThrough returns a server that is reached through a transport with credentials of its own.
@@ -64,7 +59,12 @@ func (f *Connection) ServerThrough(transport http.RoundTripper, address string) 
 	if err != nil {
 		return nil, err
 	}
-	endpoint.Name, endpoint.URL, endpoint.Transport = "prometheus", address, transport
+	endpoint.Transport = transport
+	return newServer(endpoint, address)
+}
+
+func newServer(endpoint *prometheus.Endpoint, address string) (*series.Server, error) {
+	endpoint.Name, endpoint.URL = "prometheus", address
 	server, err := series.NewServer(endpoint)
 	if err != nil {
 		return nil, fmt.Errorf("--prometheus: %w", err)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history/series"
+	"example.com/platform/autoscale-operator/internal/stats"
 )
 
 // LevelPeriod is the time that a Level covers.
@@ -80,10 +81,4 @@ func newLevel(measured Point, uses []containerUse) Level {
 	return level
 }
 
-func summarize(cores []float64) Use {
-	var sum float64
-	for _, c := range cores {
-		sum += c
-	}
-	return Use{Mean: sum / float64(len(cores)), Busiest: slices.Max(cores)}
-}
+func summarize(cores []float64) Use { return Use{Mean: stats.Mean(cores), Busiest: slices.Max(cores)} }

@@ -76,16 +76,18 @@ func (l *Load) add(c *series.Cursor) {
 }
 
 // Start returns the time of the first value.
-func (l *Load) Start() time.Time { return time.UnixMicro(series.Earliest(l.cursors)).UTC() }
-
-// Step returns the smallest step of all recordings.
-func (l *Load) Step() time.Duration {
-	return slices.MinFunc(l.cursors, func(a, b *series.Cursor) int { return cmp.Compare(a.Step(), b.Step()) }).Step()
+func (l *Load) Start() time.Time {
+	return time.UnixMicro(least(l.cursors, (*series.Cursor).Start)).UTC()
 }
 
+// Step returns the smallest step of all recordings.
+func (l *Load) Step() time.Duration { return least(l.cursors, (*series.Cursor).Step) }
+
 // Interval returns the usual time between two values of the finest recording.
-func (l *Load) Interval() time.Duration {
-	return slices.MinFunc(l.cursors, func(a, b *series.Cursor) int { return cmp.Compare(a.Interval(), b.Interval()) }).Interval()
+func (l *Load) Interval() time.Duration { return least(l.cursors, (*series.Cursor).Interval) }
+
+func least[T cmp.Ordered](cursors []*series.Cursor, value func(*series.Cursor) T) T {
+	return value(slices.MinFunc(cursors, func(a, b *series.Cursor) int { return cmp.Compare(value(a), value(b)) }))
 }
 
 // Next implements simulate.Source.

@@ -137,8 +137,8 @@ func (l *Listing) One() (Object, error) {
 	return Object{}, fmt.Errorf("there are %d autoscalers; name one of %s", len(names), human.Abbreviate(names))
 }
 
-// DropGeneratedHPAs removes the HPAs whose ScaledObject is in the listing.
-func (l *Listing) DropGeneratedHPAs() {
+// DropGeneratedHPAs removes the HPAs whose ScaledObject is in the listing, and returns their number.
+func (l *Listing) DropGeneratedHPAs() int {
 	type key struct{ namespace, name string }
 	scaledObjects := map[key]bool{}
 	for _, o := range l.Objects {
@@ -146,9 +146,11 @@ func (l *Listing) DropGeneratedHPAs() {
 			scaledObjects[key{o.GetNamespace(), o.GetName()}] = true
 		}
 	}
+	before := len(l.Objects)
 	l.Objects = slices.DeleteFunc(l.Objects, func(o Object) bool {
 		return o.ScaledObject() != "" && scaledObjects[key{o.GetNamespace(), o.ScaledObject()}]
 	})
+	return before - len(l.Objects)
 }
 
 // String identifies the object in messages.

@@ -27,13 +27,9 @@ func (f *Flags) registerCompletions(flags *pflag.FlagSet) {
 		clientcmd.FlagClusterName:  f.fromKubeconfig(func(c *api.Config) []string { return keys(c.Clusters) }),
 		clientcmd.FlagAuthInfoName: f.fromKubeconfig(func(c *api.Config) []string { return keys(c.AuthInfos) }),
 	} {
-		flag := flags.Lookup(name)
-		if flag == nil {
-			continue
-		}
 		// cobra stores completions per flag, so any command can register them.
 		var holder cobra.Command
-		holder.Flags().AddFlag(flag)
+		holder.Flags().AddFlag(flags.Lookup(name))
 		_ = holder.RegisterFlagCompletionFunc(name, func(c *cobra.Command, _ []string, _ string) ([]string, cobra.ShellCompDirective) { // the flag exists and has no completion yet
 			return names(c.Context()), cobra.ShellCompDirectiveNoFileComp
 		})
@@ -53,10 +49,7 @@ func (f *Flags) fromKubeconfig(names func(*api.Config) []string) func(context.Co
 func keys[T any](all map[string]T) []string { return slices.Sorted(maps.Keys(all)) }
 
 func (f *Flags) namespaces(ctx context.Context) []string {
-	names, err := f.Names(ctx, corev1.SchemeGroupVersion.WithKind("Namespace"), metav1.NamespaceAll)
-	if err != nil {
-		return nil
-	}
+	names, _ := f.Names(ctx, corev1.SchemeGroupVersion.WithKind("Namespace"), metav1.NamespaceAll) // nothing is offered then
 	return names
 }
 

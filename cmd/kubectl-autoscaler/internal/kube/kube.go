@@ -90,8 +90,13 @@ func (f *Flags) Client() (client.WithWatch, error) {
 	if err != nil {
 		return nil, err
 	}
-	scheme, err := NewScheme()
-	if err != nil {
+	return NewClient(config)
+}
+
+// NewClient returns an uncached client that knows the kinds that the plugin reads.
+func NewClient(config *rest.Config) (client.WithWatch, error) {
+	scheme := runtime.NewScheme()
+	if err := errors.Join(clientgoscheme.AddToScheme(scheme), apiextensionsv1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme)); err != nil {
 		return nil, err
 	}
 	c, err := client.NewWithWatch(config, client.Options{Scheme: scheme})
@@ -99,17 +104,6 @@ func (f *Flags) Client() (client.WithWatch, error) {
 		return nil, fmt.Errorf("reach the cluster at %s: %w", config.Host, err)
 	}
 	return c, nil
-}
-
-// NewScheme returns a scheme with the kinds that the plugin reads.
-func NewScheme() (*runtime.Scheme, error) {
-	scheme := runtime.NewScheme()
-	for _, add := range []func(*runtime.Scheme) error{clientgoscheme.AddToScheme, apiextensionsv1.AddToScheme, v1alpha1.AddToScheme} {
-		if err := add(scheme); err != nil {
-			return nil, err
-		}
-	}
-	return scheme, nil
 }
 
 // List reads in pages and retains only the result of keep. It falls back to a full list if the continue token

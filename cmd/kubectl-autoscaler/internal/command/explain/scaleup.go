@@ -13,6 +13,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding/workload"
+	"example.com/platform/autoscale-operator/scaling"
 	"example.com/platform/autoscale-operator/scaling/kubepods"
 )
 
@@ -102,7 +103,7 @@ func (g *gatherer) pods(ctx context.Context, w *workload.Workload) ([]corev1.Pod
 }
 
 func hasEnded(p corev1.Pod) bool {
-	return p.DeletionTimestamp != nil || p.Status.Phase == corev1.PodFailed || p.Status.Phase == corev1.PodSucceeded
+	return kubepods.Describe(&p, scaling.PodRequest{}).Phase == scaling.PodTerminating
 }
 
 // timeline has the end of each stage that a pod has completed, and the reason why it is in the next.

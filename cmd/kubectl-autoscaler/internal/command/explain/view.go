@@ -128,10 +128,8 @@ func (g *gatherer) view(ctx context.Context, namespace, name string, now time.Ti
 }
 
 func blockedReason(a *v1alpha1.AutoScaler) string {
-	for _, c := range a.Status.Conditions {
-		if c.Type == v1alpha1.ConditionAbleToScale && c.Status != metav1.ConditionTrue {
-			return c.Reason
-		}
+	if able := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionAbleToScale); able != nil && able.Status != metav1.ConditionTrue {
+		return able.Reason
 	}
 	return ""
 }

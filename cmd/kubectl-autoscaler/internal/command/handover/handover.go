@@ -85,7 +85,8 @@ func (o *options) run(ctx context.Context, args []string) error {
 		return err
 	}
 	o.warnOfOtherNamespaces(in.Objects)
-	r := result{convert.All(ctx, in.Objects, convert.Settings{Endpoint: o.endpoint, UseProfiles: o.metrics == metricsProfiles, Neighbors: in.Neighbors}), in.Notes}
+	r := result{unrendered: in.Notes, generated: in.DropGeneratedHPAs()}
+	r.Result = convert.All(ctx, in.Objects, convert.Settings{Endpoint: o.endpoint, UseProfiles: o.metrics == metricsProfiles, Neighbors: in.Neighbors})
 	r.Failures = slices.Concat(in.Problems, r.Failures)
 	if err := ctx.Err(); err != nil {
 		return err

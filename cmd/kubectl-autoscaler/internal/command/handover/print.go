@@ -70,6 +70,8 @@ type result struct {
 	*convert.Result
 	// unrendered has a message for each template or kustomization that may define or change an autoscaler.
 	unrendered []string
+	// generated counts the HPAs that were skipped because their ScaledObject is in the input.
+	generated int
 }
 
 // writeReport prints the notes and the next steps. For several autoscalers it ends with a summary.
@@ -84,7 +86,7 @@ func (r *result) writeReport(w io.Writer) {
 	} else {
 		writeSteps(w, "NAMESPACE", "NAME", "BINDING", "KIND NAME")
 	}
-	if !isSingle || r.Generated+len(r.unrendered) > 0 {
+	if !isSingle || r.generated+len(r.unrendered) > 0 {
 		r.writeSummary(w)
 	}
 }
@@ -164,7 +166,7 @@ func (r *result) writeSummary(w io.Writer) {
 	writeGroup("To review", review)
 	writeGroup("Not converted", r.Failures)
 	writeGroup("Files that were not rendered", r.unrendered)
-	if r.Generated > 0 {
-		fmt.Fprintf(w, "  HPAs skipped because they belong to one of these ScaledObjects: %d\n", r.Generated)
+	if r.generated > 0 {
+		fmt.Fprintf(w, "  HPAs skipped because they belong to one of these ScaledObjects: %d\n", r.generated)
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"iter"
-	"slices"
 	"time"
 )
 
@@ -39,7 +38,7 @@ type Cursor struct {
 func NewCursor(rows Rows, step time.Duration) (*Cursor, error) {
 	c := &Cursor{step: step.Microseconds()}
 	c.next, c.stop = iter.Pull2(rows)
-	for len(c.buffered) < lookAhead && c.read() {
+	for len(c.buffered) < lookAhead && c.read(nil) {
 		continue
 	}
 	c.interval = usualInterval(c.buffered)
@@ -86,7 +85,8 @@ func detectStep(rows []Row) int64 {
 	return usual
 }
 
-func (c *Cursor) read() bool {
+// read buffers the next row, with its cells in spare, which may be nil.
+func (c *Cursor) read(spare []Cell) bool {
 	if c.ended {
 		return false
 	}
@@ -95,7 +95,7 @@ func (c *Cursor) read() bool {
 		c.ended, c.err = true, err
 		return false
 	}
-	row.Cells = slices.Clone(row.Cells)
+	row.Cells = append(spare[:0], row.Cells...)
 	c.buffered = append(c.buffered, row)
 	return true
 }
@@ -106,7 +106,7 @@ func (c *Cursor) Start() int64 { return c.buffered[0].At }
 // At advances to a time, which must not decrease, and returns the row valid then. ok is false in a gap, and over
 // is true after the last row.
 func (c *Cursor) At(at int64) (cells []Cell, ok, over bool, err error) {
-	for (len(c.buffered) > 0 || c.read()) && c.buffered[0].At <= at {
+	for (len(c.buffered) > 0 || c.read(nil)) && c.buffered[0].At <= at {
 		spare := c.current.Cells
 		c.current, c.started = c.buffered[0], true
 		c.shift(spare)
@@ -139,24 +139,13 @@ func (c *Cursor) Interval() time.Duration {
 
 // shift drops the first buffered row. If that empties the buffer, it reads the next row into spare.
 func (c *Cursor) shift(spare []Cell) {
-	if len(c.buffered) > 1 || c.ended {
+	if len(c.buffered) > 1 {
 		c.buffered = c.buffered[1:]
 		return
 	}
-	row, err, ok := c.next()
-	if !ok || err != nil {
-		c.ended, c.err = true, err
-		c.buffered = c.buffered[:0]
-		return
-	}
-	row.Cells = append(spare[:0], row.Cells...)
-	c.buffered[0] = row
+	c.buffered = c.buffered[:0]
+	c.read(spare)
 }
 
 // Close stops the underlying iterator.
 func (c *Cursor) Close() { c.stop() }
-
-// Earliest is the start of the cursor that starts first.
-func Earliest(cursors []*Cursor) int64 {
-	return slices.MinFunc(cursors, func(a, b *Cursor) int { return cmp.Compare(a.Start(), b.Start()) }).Start()
-}

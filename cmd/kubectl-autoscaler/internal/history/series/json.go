@@ -127,7 +127,7 @@ func (p *jsonReader) member(of, key string) error {
 		if err := p.dec.Decode(&text); err != nil {
 			return err
 		}
-		return fmt.Errorf("is the response to a failed query: %s", excerpt(text))
+		return fmt.Errorf("is the response to a failed query: %s", loadfile.Excerpt(text))
 	case "warnings":
 		return p.warnings()
 	case "isPartial":
@@ -138,7 +138,7 @@ func (p *jsonReader) member(of, key string) error {
 			return err
 		}
 		if kind != "matrix" {
-			return fmt.Errorf("has a result of type %q; use /api/v1/query_range, which returns a matrix", excerpt(kind))
+			return fmt.Errorf("has a result of type %q; use /api/v1/query_range, which returns a matrix", loadfile.Excerpt(kind))
 		}
 		return nil
 	case "result":
@@ -165,7 +165,7 @@ func (p *jsonReader) warnings() error {
 	}
 	for _, text := range texts {
 		if !prometheus.IsRemark(text) {
-			p.warn("the response has a warning and may be incomplete: " + excerpt(text))
+			p.warn("the response has a warning and may be incomplete: " + loadfile.Excerpt(text))
 		}
 	}
 	return nil
@@ -323,17 +323,15 @@ func (v *pair) UnmarshalJSON(raw []byte) error {
 	if v.at, err = micros(at); err != nil {
 		return err
 	}
-	if v.value, err = parseValue(string(text[1 : len(text)-1])); err != nil {
-		return err
-	}
-	return nil
+	v.value, err = parseValue(string(text[1 : len(text)-1]))
+	return err
 }
 
 // micros converts Unix seconds to microseconds.
 func micros(seconds float64) (int64, error) {
 	us := math.Round(seconds * float64(time.Second/time.Microsecond))
 	if math.IsNaN(us) || us < 0 || us > float64(maxTime) {
-		return 0, fmt.Errorf("has the time %s, which is not in seconds since 1970", excerpt(strconv.FormatFloat(seconds, 'f', -1, 64)))
+		return 0, fmt.Errorf("has the time %s, which is not in seconds since 1970", loadfile.Excerpt(strconv.FormatFloat(seconds, 'f', -1, 64)))
 	}
 	return int64(us), nil
 }
@@ -343,10 +341,7 @@ func micros(seconds float64) (int64, error) {
 func parseValue(text string) (float64, error) {
 	value, err := strconv.ParseFloat(text, 64)
 	if err != nil && !errors.Is(err, strconv.ErrRange) {
-		return 0, fmt.Errorf("has the value %q, which is not a number", excerpt(text))
+		return 0, fmt.Errorf("has the value %q, which is not a number", loadfile.Excerpt(text))
 	}
 	return value, nil
 }
-
-// excerpt truncates and escapes untrusted text for an error message.
-func excerpt(text string) string { return loadfile.Excerpt(text) }

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"example.com/platform/autoscale-operator/internal/loadfile"
 	"example.com/platform/autoscale-operator/scaling/prometheus"
 	"example.com/platform/autoscale-operator/scaling/sampler"
 )
@@ -165,7 +166,7 @@ func (s *Server) explain(err error) error {
 	case status.Code/100 == 3:
 		fix = "; only a 307 or 308 within the server is followed, so use the final URL if it is the right Prometheus"
 	}
-	return fmt.Errorf("HTTP status %d %s: %s%s", status.Code, http.StatusText(status.Code), excerpt(status.Text), fix)
+	return fmt.Errorf("HTTP status %d %s: %s%s", status.Code, http.StatusText(status.Code), loadfile.Excerpt(status.Text), fix)
 }
 
 // checkRange fails on rows outside the range, or more rows than requested.

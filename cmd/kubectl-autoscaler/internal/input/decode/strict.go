@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"reflect"
 	"slices"
 	"strings"
@@ -111,36 +110,19 @@ var quantityFields = []string{"value", "averageValue", "targetValue", "targetAve
 // Quantities checks the quantities in a part of an HPA or a ScaledObject. Call it before decoding, which takes minutes
 // for an extreme one, and names no field for an invalid one.
 func Quantities(path string, value any) error {
-	switch v := value.(type) {
-	case []any:
-		for i, item := range v {
-			if err := Quantities(fmt.Sprintf("%s[%d]", path, i), item); err != nil {
-				return err
-			}
-		}
-	case map[string]any:
-		for _, key := range slices.Sorted(maps.Keys(v)) {
-			// A label may be called "value" and look like a quantity, as the commit 12e45678 does.
-			if err := Quantities(path+"."+key, v[key]); err != nil && key != "matchLabels" {
-				return err
-			}
-		}
-	case string:
+	// A label may be called "value" and look like a quantity, as the commit 12e45678 does.
+	for path, text := range manifest.Strings(path, value, "matchLabels") {
 		key := path[strings.LastIndex(path, ".")+1:]
-		if slices.ContainsFunc(quantityFields, func(name string) bool { return strings.EqualFold(name, key) }) {
-			return checkQuantity(path, v)
+		if !slices.ContainsFunc(quantityFields, func(name string) bool { return strings.EqualFold(name, key) }) {
+			continue
 		}
-	}
-	return nil
-}
-
-func checkQuantity(path, text string) error {
-	if manifest.IsExtremeQuantity(text) {
-		return &fieldError{path, "is not a valid quantity: it has too many digits"}
-	}
-	// The metadata of a KEDA trigger is free text, which each scaler parses in its own way.
-	if _, err := resource.ParseQuantity(strings.TrimSpace(text)); err != nil && !strings.Contains(path, ".metadata.") {
-		return &fieldError{path, "must be a quantity, such as 100 or 500m"}
+		if manifest.IsExtremeQuantity(text) {
+			return &fieldError{path, "is not a valid quantity: it has too many digits"}
+		}
+		// The metadata of a KEDA trigger is free text, which each scaler parses in its own way.
+		if _, err := resource.ParseQuantity(strings.TrimSpace(text)); err != nil && !strings.Contains(path, ".metadata.") {
+			return &fieldError{path, "must be a quantity, such as 100 or 500m"}
+		}
 	}
 	return nil
 }

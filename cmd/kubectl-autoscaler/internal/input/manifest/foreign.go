@@ -43,9 +43,6 @@ func (s *Source) readFound(set *Set, folder, path string) {
 	case s.excludes(folder, path):
 		set.Skipped[path] = true
 		return
-	case s.Ours == nil:
-		s.readFile(set, path)
-		return
 	case !set.isNew(path):
 		return
 	}

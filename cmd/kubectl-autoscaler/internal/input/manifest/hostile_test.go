@@ -118,14 +118,14 @@ func TestWhatIsKeptOfAllFilesIsBounded(t *testing.T) {
 	for name, text := range map[string]string{"a.json": strings.Repeat(small, 6000), "b.json": "{}" + strings.Repeat(small, 6000), "c.json": small} {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600))
 	}
-	set := (&Source{Keep: keepAll}).Read(dir, filepath.Join(dir, "c.json"))
+	set := (&Source{Ours: keepAll, Keep: keepAll}).Read(dir, filepath.Join(dir, "c.json"))
 	assert.Len(t, set.Documents, maxObjects)
 	assert.Equal(t, 2, set.Files)
 	require.Len(t, set.Errors, 2)
 	assert.Equal(t, filepath.Join(dir, "b.json")+":4001:1", set.Errors[1].String())
 	assert.Contains(t, set.Errors[1].Message, "more than 10000 objects; the rest was skipped, so pass fewer files at once")
 
-	set = (&Source{Keep: func(string, string) bool { return false }}).Read(dir)
+	set = (&Source{Ours: keepAll, Keep: func(string, string) bool { return false }}).Read(dir)
 	assert.Equal(t, 12001, set.Ignored, "of other kinds there may be more")
 }
 
@@ -141,7 +141,7 @@ func (e endless) Read(p []byte) (int, error) {
 
 func TestAStreamWithoutAnEndIsLeft(t *testing.T) {
 	for _, b := range []byte{0, '-', 'x'} {
-		source := &Source{In: endless{b}, Keep: keepAll}
+		source := &Source{Ours: keepAll, In: endless{b}, Keep: keepAll}
 		set := source.Read(Stdin)
 		require.NotEmpty(t, set.Errors)
 		assert.Contains(t, set.Errors[len(set.Errors)-1].Message, "larger than", "%q", b)

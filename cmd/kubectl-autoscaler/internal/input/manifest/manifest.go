@@ -80,11 +80,11 @@ type Set struct {
 	Errors    []ReadError
 	// Files counts what was opened, and Ignored the objects that were not kept.
 	Files, Ignored int
-	// Skipped has the files of a folder that are not manifests. It stays empty without Source.Ours.
+	// Skipped has the files of a folder that are not manifests.
 	Skipped map[string]bool
 	// Notes say why something that may be ours was skipped.
 	Notes []ReadError
-	// Kustomizations are the kustomization files that were named or found in folders. They need Source.Ours too.
+	// Kustomizations are the kustomization files that were named or found in folders.
 	Kustomizations []string
 
 	// folder is the argument that is being walked. forgives reports whether to drop an error of the current document.
@@ -111,8 +111,8 @@ type Source struct {
 	Recursive bool
 	// Keep selects the kinds to return. Others are only counted.
 	Keep func(apiVersion, kind string) bool
-	// Ours selects the kinds whose files must be readable. If it is set, any other file of a folder that is not a
-	// manifest is skipped. Either argument is empty if a broken document lacks it.
+	// Ours selects the kinds whose files must be readable. Any other file of a folder that is not a manifest is skipped.
+	// Either argument is empty if a broken document lacks it.
 	Ours func(apiVersion, kind string) bool
 	// Exclude has patterns for files and folders to leave out of a folder. See [Source.Validate].
 	Exclude []string

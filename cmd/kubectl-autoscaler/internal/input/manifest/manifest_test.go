@@ -15,7 +15,7 @@ func keepAll(string, string) bool { return true }
 
 func read(t *testing.T, text string) *Set {
 	t.Helper()
-	source := &Source{In: strings.NewReader(text), Keep: keepAll}
+	source := &Source{Ours: keepAll, In: strings.NewReader(text), Keep: keepAll}
 	return source.Read(Stdin)
 }
 
@@ -168,7 +168,7 @@ func TestWhatIsNoFileIsNotReadInAFolder(t *testing.T) {
 	require.NoError(t, err)
 	defer socket.Close()
 	require.NoError(t, os.Symlink("a.yaml", "b.yaml"))
-	source := &Source{Keep: keepAll}
+	source := &Source{Ours: keepAll, Keep: keepAll}
 	set := source.Read(".")
 	require.Len(t, set.Errors, 1)
 	assert.Contains(t, set.Errors[0].Message, "the folder has no .yaml, .yml or .json file")
@@ -180,8 +180,8 @@ func TestWhatIsNoFileIsNotReadInAFolder(t *testing.T) {
 	require.NoError(t, os.Symlink("none", "e.yaml"))
 	set = source.Read(".")
 	assert.Equal(t, []string{"Thing/c"}, names(set))
-	require.Len(t, set.Errors, 1)
-	assert.Equal(t, "e.yaml: no such file or directory", set.Errors[0].String()+": "+set.Errors[0].Message)
+	assert.Empty(t, set.Errors)
+	assert.Equal(t, map[string]bool{"e.yaml": true}, set.Skipped, "a dangling link")
 }
 
 func TestFilesAndFoldersAreRead(t *testing.T) {
@@ -194,7 +194,7 @@ func TestFilesAndFoldersAreRead(t *testing.T) {
 		require.NoError(t, os.MkdirAll(filepath.Dir(path), 0o755))
 		require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
 	}
-	source := &Source{Keep: func(_, kind string) bool { return kind == "Thing" }}
+	source := &Source{Ours: keepAll, Keep: func(_, kind string) bool { return kind == "Thing" }}
 
 	flat := source.Read(dir)
 	assert.Empty(t, flat.Errors)

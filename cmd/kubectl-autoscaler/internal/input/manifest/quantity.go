@@ -1,10 +1,7 @@
 package manifest
 
 import (
-	"fmt"
-	"maps"
 	"regexp"
-	"slices"
 	"strings"
 )
 
@@ -17,25 +14,10 @@ func IsExtremeQuantity(text string) bool { return extreme.MatchString(strings.Tr
 
 // ExtremeQuantity returns the path of the first string in spec that is unsafe to parse as a quantity, or "".
 // Call it before decoding into a typed object.
-func ExtremeQuantity(object map[string]any) string { return findExtreme(object["spec"], "spec") }
-
-func findExtreme(value any, path string) string {
-	switch v := value.(type) {
-	case string:
-		if IsExtremeQuantity(v) {
+func ExtremeQuantity(object map[string]any) string {
+	for path, text := range Strings("spec", object["spec"]) {
+		if IsExtremeQuantity(text) {
 			return path
-		}
-	case []any:
-		for i, item := range v {
-			if found := findExtreme(item, fmt.Sprintf("%s[%d]", path, i)); found != "" {
-				return found
-			}
-		}
-	case map[string]any:
-		for _, key := range slices.Sorted(maps.Keys(v)) {
-			if found := findExtreme(v[key], path+"."+key); found != "" {
-				return found
-			}
 		}
 	}
 	return ""

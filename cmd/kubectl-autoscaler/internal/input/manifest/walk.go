@@ -73,7 +73,7 @@ func (s *Source) readPath(set *Set, path string) {
 	case err != nil:
 		set.addError(Position{File: path}, reason(err))
 		return
-	case !info.IsDir() && s.Ours != nil && isKustomizeFile(path):
+	case !info.IsDir() && isKustomizeFile(path):
 		if set.isNew(path) {
 			set.Kustomizations = append(set.Kustomizations, path)
 		}
@@ -129,7 +129,7 @@ func (s *Source) skipsFolder(folder, path string) bool {
 
 func (s *Source) isCandidate(path string) bool {
 	hasExtension := slices.Contains([]string{".yaml", ".yml", ".json"}, strings.ToLower(filepath.Ext(path)))
-	return (hasExtension || s.Ours != nil && IsKustomization(path)) && !isSpecial(path)
+	return (hasExtension || IsKustomization(path)) && !isSpecial(path)
 }
 
 // isSpecial reports whether path is not a regular file. Reading a pipe or device could block forever.
@@ -167,7 +167,7 @@ func (s *Source) readStream(set *Set, name string, in io.Reader) {
 	documents := newSplitter(in)
 	for !set.skipFile {
 		c, err := documents.next()
-		if set.folder != "" && s.Ours != nil {
+		if set.folder != "" {
 			set.forgives = func() bool { return s.forgives(set, name, c) }
 		}
 		switch {

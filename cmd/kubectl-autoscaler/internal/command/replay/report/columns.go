@@ -1,6 +1,7 @@
 package report
 
 import (
+	"slices"
 	"time"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/plot"
@@ -138,10 +139,8 @@ func (c *columns) fillMoment(column *column, m *simulate.Moment) {
 }
 
 func (c *columns) bit(name string) uint64 {
-	for i, known := range c.scheduleNames {
-		if known == name {
-			return 1 << i
-		}
+	if i := slices.Index(c.scheduleNames, name); i >= 0 {
+		return 1 << i
 	}
 	if len(c.scheduleNames) == 64 {
 		return 0

@@ -22,8 +22,7 @@ const maxChanges = 500
 
 // htmlWriter is the HTML report: one file that needs no network.
 type htmlWriter struct {
-	w       io.Writer
-	columns *columns
+	chartWriter
 	changes []change
 	// omitted counts the changes beyond maxChanges.
 	omitted int
@@ -35,10 +34,11 @@ type change struct {
 }
 
 // NewHTML returns a Writer for a page with the verdict, the chart, the summary and the changes.
-func NewHTML(w io.Writer, s *Options) Writer { return &htmlWriter{w: w, columns: newColumns(s)} }
-
-// Moment implements Writer.
-func (p *htmlWriter) Moment(m *simulate.Moment) { p.columns.addMoment(m) }
+func NewHTML(w io.Writer, s *Options) Writer {
+	p := &htmlWriter{}
+	p.chartWriter = chartWriter{w: w, columns: newColumns(s), write: p.writePage}
+	return p
+}
 
 // Step implements Writer.
 func (p *htmlWriter) Step(s *simulate.Step) error {
@@ -69,22 +69,17 @@ type pageData struct {
 	Omitted                  int
 }
 
-// Close writes the page.
-func (p *htmlWriter) Close(summaries []simulate.Summary) error {
-	r := &results{columns: p.columns, summaries: summaries}
-	if len(r.all) == 0 {
-		return errNoData
-	}
+func (p *htmlWriter) writePage(w io.Writer, r *results) error {
 	timeline := r.timeline()
 	svg, err := plot.HTML(timeline)
 	if err != nil {
 		return err
 	}
-	return pageTemplate.Execute(p.w, pageData{
-		Title: r.opts.Title, Verdict: headline(r.opts, summaries), From: timestamp(r.start), To: timestamp(r.end),
+	return pageTemplate.Execute(w, pageData{
+		Title: r.opts.Title, Verdict: headline(r.opts, r.summaries), From: timestamp(r.start), To: timestamp(r.end),
 		StyleSheet: plot.StyleSheet(), Chart: svg, Tooltip: r.tooltip(timeline),
 		Names: r.opts.Autoscalers, IsComparison: r.opts.isComparison(),
-		Summary: summaryRows(r.opts, summaries), Changes: p.changes, Omitted: p.omitted,
+		Summary: summaryRows(r.opts, r.summaries), Changes: p.changes, Omitted: p.omitted,
 	})
 }
 
