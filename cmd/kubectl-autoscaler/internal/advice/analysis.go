@@ -100,7 +100,7 @@ func (an *analysis) advise(ctx context.Context, tuner *tune.Tuner) error {
 	if err := an.proposeMinimum(ctx, tuner, &found.Today, advised); err != nil {
 		return err
 	}
-	if an.result.Replay, err = an.describe(found); err != nil {
+	if an.result.Replay, err = an.describe(ctx, found); err != nil {
 		return err
 	}
 	an.result.Outcome, an.result.Reason = outcomeOf(an.result, ownChoice(found).Verdict, an.Search.MaxShortage)

@@ -1,6 +1,7 @@
 package advice
 
 import (
+	"context"
 	"fmt"
 	"math"
 	"slices"
@@ -14,7 +15,7 @@ import (
 const minAddedSaving = 0.01
 
 // describe turns the result of the search into that of the command.
-func (an *analysis) describe(found *tune.Result) (*result.Replay, error) {
+func (an *analysis) describe(ctx context.Context, found *tune.Result) (*result.Replay, error) {
 	r := &result.Replay{
 		Training: result.Period(found.Earlier), Test: result.Period(found.Later),
 		CoresPerReplica:   an.pods.cores(),
@@ -34,7 +35,8 @@ func (an *analysis) describe(found *tune.Result) (*result.Replay, error) {
 	}
 	if an.autoScalerAdds(found) {
 		r.Candidates = append(r.Candidates, candidates(&found.AutoScaler, true)...)
-		if r.AutoScaler, err = an.chosenOption(found, &found.AutoScaler, an.autoScalerManifest); err != nil {
+		draft := func(today, chosen tune.Settings) (string, error) { return an.draftManifest(ctx, today, chosen) }
+		if r.AutoScaler, err = an.chosenOption(found, &found.AutoScaler, draft); err != nil {
 			return nil, err
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"golang.org/x/sync/errgroup"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
@@ -55,6 +56,8 @@ type analyzer struct {
 	querySlots chan struct{}
 	// isSingle is true if there is only one autoscaler, which every capacity is meant for.
 	isSingle bool
+	// neighbors are the objects of other kinds that a draft depends on.
+	neighbors []*unstructured.Unstructured
 }
 
 // job is one autoscaler on its way to a result.
@@ -73,7 +76,7 @@ func Analyze(ctx context.Context, found *input.Listing, with Options, progress f
 	var mu sync.Mutex
 	done := 0
 	progress(done)
-	a := &analyzer{Options: with, querySlots: make(chan struct{}, with.Concurrency), isSingle: len(found.Objects) == 1}
+	a := &analyzer{Options: with, querySlots: make(chan struct{}, with.Concurrency), isSingle: len(found.Objects) == 1, neighbors: found.Neighbors}
 	jobs := make([]job, len(found.Objects))
 	for i, o := range found.Objects {
 		jobs[i].Object = o

@@ -1,6 +1,7 @@
 package advice
 
 import (
+	"context"
 	"errors"
 	"maps"
 	"slices"
@@ -12,14 +13,12 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 
+	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/convert"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
 	"example.com/platform/autoscale-operator/internal/tune"
 )
-
-// DocumentSeparator stands between two manifests.
-const DocumentSeparator = "---\n"
 
 // behaviorPath is where a ScaledObject has the behavior of its HPA.
 var behaviorPath = []string{"spec", "advanced", "horizontalPodAutoscalerConfig", "behavior"}
@@ -40,7 +39,9 @@ func (an *analysis) ownManifest(today, chosen tune.Settings) (string, error) {
 	case input.KindScaledObject:
 		return a.scaledObjectManifest(today, chosen)
 	}
-	return an.autoScalerManifest(today, chosen)
+	a := an.withSettings(an.autoscaler.declared, today, chosen)
+	a.ObjectMeta = an.autoscaler.authoredMetadata()
+	return convert.Marshal(a)
 }
 
 // excerpt is like ownManifest, without the annotations and a ScaledObject's triggers, which can hold credentials.
@@ -64,31 +65,40 @@ func (an *analysis) excerpt(today, chosen tune.Settings) (string, error) {
 	return "# Change these fields of the ScaledObject, and keep the others.\nspec:" + spec, err
 }
 
-// autoScalerManifest returns the existing AutoScaler, or else the draft of one with its MetricProfiles.
-func (an *analysis) autoScalerManifest(today, chosen tune.Settings) (string, error) {
-	a := tune.Apply(an.autoscaler.declared, today, chosen)
+// withSettings returns a copy of the AutoScaler, or of a draft, with other settings.
+func (an *analysis) withSettings(from *v1alpha1.AutoScaler, today, chosen tune.Settings) *v1alpha1.AutoScaler {
+	a := tune.Apply(from, today, chosen)
 	for i := range an.metrics {
 		if m := &an.metrics[i]; chosen.Forecast && an.needsProfileForForecast(m) {
 			a.Spec.Metrics[i] = withChartProfile(a.Spec.Metrics[i])
 		}
 	}
-	var objects []runtime.Object
-	if draft := an.autoscaler.draft; draft != nil {
-		for _, profile := range draft.Profiles {
-			objects = append(objects, profile)
-		}
-	} else {
-		a.ObjectMeta = an.autoscaler.authoredMetadata()
+	return a
+}
+
+// draftManifest returns what handover would print for an HPA or a ScaledObject, with other settings.
+func (an *analysis) draftManifest(ctx context.Context, today, chosen tune.Settings) (string, error) {
+	source := an.autoscaler.Object
+	if source.Document != nil {
+		// Unlike handover, the advice takes the last of duplicate keys.
+		source.Document = new(*source.Document)
+		source.Document.Duplicates = nil
 	}
-	var documents []string
-	for _, object := range append(objects, a) {
-		text, err := convert.Marshal(object)
-		if err != nil {
-			return "", err
+	draft, err := convert.Complete(ctx, source, convert.Settings{Endpoint: an.Endpoint, Neighbors: an.neighbors}, func(a *v1alpha1.AutoScaler) error {
+		// Only a Canary makes this draft differ from the one that was replayed, by bounds of its own.
+		lowest, highest := a.Spec.MinReplicas, a.Spec.MaxReplicas
+		if (lowest == 0) != (today.MinReplicas == 0) {
+			return errors.New("only one of it and its Canary allows 0 replicas, so the replay does not apply; pass the autoscaler of the primary workload instead")
 		}
-		documents = append(documents, text)
+		*a = *an.withSettings(a, today, chosen)
+		a.Spec.MinReplicas = min(max(a.Spec.MinReplicas, lowest), highest)
+		return nil
+	})
+	if err != nil {
+		return "", err
 	}
-	return strings.Join(documents, DocumentSeparator), nil
+	documents, err := draft.Manifests()
+	return strings.Join(documents, convert.DocumentSeparator), err
 }
 
 // authoredMetadata leaves out what the API server and kubectl maintain, and the annotations in which

@@ -50,6 +50,36 @@ func TestOwnManifest(t *testing.T) {
 	}
 }
 
+func TestDraftManifest(t *testing.T) {
+	today, chosen := tune.Settings{Targets: []float64{50}, MinReplicas: 2}, tune.Settings{Targets: []float64{60}, MinReplicas: 4}
+	withCanary := func(t *testing.T, manifest, bounds string) (string, error) {
+		t.Helper()
+		an := newAnalysis(t, manifest, guaranteed)
+		an.neighbors = append(an.neighbors, object(t, `{apiVersion: flagger.app/v1beta1, kind: Canary, metadata: {name: web},
+  spec: {targetRef: {name: web}, autoscalerRef: {primaryScalerReplicas: {`+bounds+`}}}}`))
+		return an.draftManifest(t.Context(), today, chosen)
+	}
+	for bounds, want := range map[string]string{"": "minReplicas: 4\n", "minReplicas: 6": "minReplicas: 6\n", "maxReplicas: 3": "minReplicas: 3\n"} {
+		t.Run("raises the minimum within a Canary's bounds {"+bounds+"}", func(t *testing.T) {
+			got, err := withCanary(t, hpaWith(2, cpuAt50), bounds)
+			require.NoError(t, err)
+			assert.Contains(t, got, want)
+			assert.Contains(t, got, "averageUtilization: 60")
+		})
+	}
+	t.Run("has none if only the primary scales to zero", func(t *testing.T) {
+		const trigger = `{type: prometheus, metadata: {serverAddress: "http://prometheus", query: "sum(rate(requests[1m]))", threshold: "50"}}`
+		_, err := withCanary(t, scaledObjectWith("web", trigger), "minReplicas: 0")
+		assert.ErrorContains(t, err, "allows 0 replicas")
+	})
+	t.Run("raises the minimum only for a downscaler's uptime", func(t *testing.T) {
+		const annotations = "annotations: {downscaler/uptime: Mon-Fri 07:00-19:00 UTC, downscaler/downtime-replicas: '1'}, namespace:"
+		got, err := newAnalysis(t, strings.Replace(hpaWith(2, cpuAt50), "namespace:", annotations, 1), guaranteed).draftManifest(t.Context(), today, chosen)
+		require.NoError(t, err)
+		assert.Regexp(t, `(?s)\n  minReplicas: 1\n.*schedules:.*\n    minReplicas: 4\n`, got)
+	})
+}
+
 func TestExcerpt(t *testing.T) {
 	const trigger = `{type: prometheus, metadata: {serverAddress: "http://me:hunter2@prometheus", query: "sum(rate(requests[1m]))", threshold: "10"}}` //nolint:gosec // the test needs a password to leave out
 	an := newAnalysis(t, strings.Replace(scaledObjectWith("web", trigger), "namespace:", "annotations: {token: hunter2}, namespace:", 1), "")

@@ -13,6 +13,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input"
@@ -25,7 +26,7 @@ type Settings struct {
 	Endpoint string
 	// UseProfiles reads an HPA's metrics from Prometheus instead of the metrics APIs.
 	UseProfiles bool
-	// Neighbors are the input's other objects. All looks for workloads and Flagger Canaries among them.
+	// Neighbors are the input's other objects. Complete looks for workloads and Flagger Canaries among them.
 	Neighbors []*unstructured.Unstructured
 }
 
@@ -46,7 +47,7 @@ func All(ctx context.Context, sources []input.Object, with Settings) *Result {
 		if ctx.Err() != nil {
 			break
 		}
-		if d, err := amongNeighbors(ctx, s, with); err != nil {
+		if d, err := Complete(ctx, s, with, nil); err != nil {
 			r.Failures = append(r.Failures, s.String()+": "+cli.Escape(err.Error()))
 		} else {
 			r.Drafts = append(r.Drafts, d)
@@ -56,13 +57,17 @@ func All(ctx context.Context, sources []input.Object, with Settings) *Result {
 	return r
 }
 
-// amongNeighbors is One, and also follows what other tools do with the source and its workload.
-func amongNeighbors(ctx context.Context, s input.Object, with Settings) (*Draft, error) {
+// Complete is One, and also follows what other tools do with the source and its workload. Its draft is the one to apply.
+// adjust may be nil. It changes the settings before a downscaler's schedules are derived from them.
+func Complete(ctx context.Context, s input.Object, with Settings, adjust func(*v1alpha1.AutoScaler) error) (*Draft, error) {
 	canary := with.canaryOf(s)
 	if canary != nil {
 		s = forPrimary(s, canary)
 	}
 	d, err := One(ctx, s, with)
+	if err == nil && adjust != nil {
+		err = adjust(d.AutoScaler)
+	}
 	if err != nil {
 		return nil, err
 	}

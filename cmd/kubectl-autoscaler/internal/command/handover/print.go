@@ -5,58 +5,28 @@ import (
 	"io"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/runtime"
-
 	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/convert"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
 )
 
-// writeManifests writes the drafts as YAML, each with its profiles first.
+// writeManifests writes the drafts as YAML. If there are several, each document names its source.
 func writeManifests(w io.Writer, drafts []*convert.Draft) error {
 	var documents []string
 	for _, d := range drafts {
-		var objects []runtime.Object
-		for _, p := range d.Profiles {
-			objects = append(objects, p)
+		manifests, err := d.Manifests()
+		if err != nil {
+			return err
 		}
-		for _, object := range append(objects, d.AutoScaler) {
-			text, err := convert.Marshal(object)
-			if err != nil {
-				return err
-			}
-			if object == d.AutoScaler {
-				text = reviewComments(d) + text
-			}
+		for _, text := range manifests {
 			if len(drafts) > 1 {
 				text = "# From " + d.Source.String() + "\n" + text
 			}
 			documents = append(documents, text)
 		}
 	}
-	_, err := io.WriteString(w, strings.Join(documents, "---\n"))
+	_, err := io.WriteString(w, strings.Join(documents, convert.DocumentSeparator))
 	return err
-}
-
-// reviewComments repeats the notes that change behavior, so that the reviewer of the manifest sees them.
-func reviewComments(d *convert.Draft) string {
-	const width = 110
-	var comments strings.Builder
-	for _, n := range d.Notes {
-		if n.Kind != convert.NeedsReview {
-			continue
-		}
-		line := "# Review:"
-		for word := range strings.SplitSeq(n.Text, " ") {
-			if len(line)+len(word) >= width {
-				comments.WriteString(line + "\n")
-				line = "#  "
-			}
-			line += " " + word
-		}
-		comments.WriteString(line + "\n")
-	}
-	return comments.String()
 }
 
 var headings = [...]string{

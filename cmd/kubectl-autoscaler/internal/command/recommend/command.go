@@ -12,11 +12,13 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/advice"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/advice/result"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/check"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/convert"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history/series"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input"
@@ -127,7 +129,7 @@ func (o *options) run(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	found, err := o.input.Find(ctx, &input.Request{Args: args, Stdin: o.streams.In, Platform: platform})
+	found, err := o.input.Find(ctx, &input.Request{Args: args, Stdin: o.streams.In, Platform: platform, Neighbors: []schema.GroupVersionKind{convert.Canary}})
 	if err != nil {
 		return err
 	}

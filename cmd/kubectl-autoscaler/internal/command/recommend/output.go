@@ -10,6 +10,7 @@ import (
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/advice/result"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/command/recommend/page"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/convert"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input"
 )
 
@@ -52,7 +53,7 @@ func (o *options) writeManifests(fleet *result.Fleet) error {
 	case unchanged > 0:
 		fmt.Fprintf(o.streams.Err, "There is no manifest for %d of the %d autoscalers. The default output says why.\n", unchanged, len(fleet.Workloads))
 	}
-	_, err := io.WriteString(o.streams.Out, strings.Join(documents, advice.DocumentSeparator))
+	_, err := io.WriteString(o.streams.Out, strings.Join(documents, convert.DocumentSeparator))
 	return err
 }
 

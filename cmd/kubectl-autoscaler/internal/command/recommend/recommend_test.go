@@ -49,6 +49,17 @@ func TestFiles(t *testing.T) {
 			assert.Contains(t, o.out, want)
 		}
 	})
+	t.Run("prints the AutoScaler as handover drafts it", func(t *testing.T) {
+		t.Parallel()
+		const downscaler = "annotations: {downscaler/uptime: Mon-Fri 07:00-19:00 UTC, downscaler/downtime-replicas: '1'}"
+		canary := file(t, "canary.yaml", "{apiVersion: flagger.app/v1beta1, kind: Canary, metadata: {name: web, namespace: shop}, spec: {targetRef: {name: web}}}")
+		hpa := edited(t, "hpa.yaml", "labels: {team: checkout}", downscaler)
+		o := run(t, "-f", hpa, "-f", canary, "--load", loadFile(t, 10, officeHours), "-o", "yaml", "--autoscalers")
+		require.Equal(t, cli.ExitOK, o.code, o.err)
+		for _, want := range []string{"mode: Scale", "name: web-primary", "# Review: Flagger keeps", "start: 0 7 * * 1,2,3,4,5", "# Review: kube-downscaler"} {
+			assert.Contains(t, o.out, want)
+		}
+	})
 	t.Run("warns of a capacity below the target, and of the shortage that follows", func(t *testing.T) {
 		t.Parallel()
 		o := run(t, "-f", "testdata/hpa.yaml", "--load", week, "--capacity", "0.8")
