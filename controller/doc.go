@@ -9,7 +9,7 @@
 //	            heldcount.go    is the count our own, or another writer's?
 //	            zero.go         is a count of 0 our own? idle.go records the answer
 //	            release.go      the end of a claim, which wakes an idle workload
-//	sample      samples.go      the newest samples of the metrics, from their sources (sources.go)
+//	sample      samples.go      the newest samples of the metrics, from their sources (sources.go, sourceof.go)
 //	            pods.go         which pods is a sample about?
 //	decide      reconciler.go   calls scaling.Decide
 //	scale       scale.go        the only write to /scale

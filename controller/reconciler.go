@@ -78,8 +78,10 @@ type Options struct {
 	Workloads *workload.Cache
 	// Sampler may be set after New, because it calls Wake.
 	Sampler Sampler
-	// KubeMetrics samples Kubernetes' metrics APIs, and may be set after New too. If it is nil, only
-	// MetricProfiles can be used.
+	// Sources sample the metrics that have no MetricProfile, and may be set after New too. Each type belongs to
+	// at most one.
+	Sources []Source
+	// KubeMetrics is short for a [MetricsAPISource] among the Sources. It may be nil.
 	KubeMetrics SamplerOf[kubemetrics.Query]
 	// MetricsAPIs are the optional ones that the platform has enabled.
 	MetricsAPIs v1alpha1.MetricsAPIs

@@ -8,7 +8,6 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/scaling"
-	"example.com/platform/autoscale-operator/scaling/kubemetrics"
 	"example.com/platform/autoscale-operator/scaling/prometheus"
 	"example.com/platform/autoscale-operator/scaling/spec"
 )
@@ -121,7 +120,7 @@ func (e *evaluation) setPodProblems(problems map[int]scaling.Sample) {
 // all arrived. The next evaluation comes with the next sample, or by itself if that is overdue.
 func (r *Reconciler) readSamples(e *evaluation) time.Time {
 	var profiles subscription[prometheus.MetricQuery]
-	var apis subscription[kubemetrics.Query]
+	var others []int
 	for i := range e.inputs {
 		switch {
 		case e.samples[i].Reason != "":
@@ -130,11 +129,16 @@ func (r *Reconciler) readSamples(e *evaluation) time.Time {
 		case e.inputs[i].profile != nil:
 			e.samples[i] = e.addProfileQueries(&profiles, i)
 		default:
-			e.samples[i] = e.addAPIQuery(&apis, i)
+			others = append(others, i)
 		}
 	}
-	e.requeueAfter = min(e.requeueAfter, e.policy.PollInterval) + max(profiles.timeout, apis.timeout)
-	return slices.MaxFunc([]time.Time{profiles.read(r.Sampler, e), apis.read(r.KubeMetrics, e)}, time.Time.Compare)
+	newest, longest := profiles.read(r.Sampler, e), profiles.timeout
+	for _, source := range r.sources() {
+		arrived, timeout := source.read(e, others)
+		newest, longest = slices.MaxFunc([]time.Time{newest, arrived}, time.Time.Compare), max(longest, timeout)
+	}
+	e.requeueAfter = min(e.requeueAfter, e.policy.PollInterval) + longest
+	return newest
 }
 
 // maxFirstSampleWait is how long a first sample may hold up the decision. After that its metric counts as

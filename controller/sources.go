@@ -3,13 +3,13 @@ package controller
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/scaling"
-	"example.com/platform/autoscale-operator/scaling/kubemetrics"
 	"example.com/platform/autoscale-operator/scaling/kubepods"
 	"example.com/platform/autoscale-operator/scaling/prometheus"
 	"example.com/platform/autoscale-operator/scaling/spec"
@@ -68,8 +68,8 @@ func (s *subscription[Query]) read(sampler SamplerOf[Query], e *evaluation) time
 // unsubscribe ends everything that is fetched or watched for an AutoScaler.
 func (r *Reconciler) unsubscribe(key types.NamespacedName) {
 	r.Sampler.Unsubscribe(subscriber(key))
-	if r.KubeMetrics != nil {
-		r.KubeMetrics.Unsubscribe(subscriber(key))
+	for _, source := range r.sources() {
+		source.unsubscribe(subscriber(key))
 	}
 	r.releasePods(key)
 }
@@ -110,24 +110,8 @@ func (r *Reconciler) checkMetricsAPI(m *v1alpha1.MetricSpec) scaling.Sample {
 	if key := r.MetricsAPIs.MissingFor(m.SourceType()); key != "" {
 		return invalid(v1alpha1.ReasonMetricsAPIDisabled, spec.DisabledMessage(m.SourceType(), key))
 	}
-	if r.KubeMetrics == nil {
+	if !slices.ContainsFunc(r.sources(), func(s Source) bool { return s.serves(m) }) {
 		return invalid(v1alpha1.ReasonMetricsAPIDisabled, fmt.Sprintf("this operator has no source for metrics of type %s", m.SourceType()))
 	}
-	return scaling.Sample{}
-}
-
-// addAPIQuery adds the query of a metric from one of Kubernetes' metrics APIs. It returns an invalid
-// sample if there is none.
-func (e *evaluation) addAPIQuery(to *subscription[kubemetrics.Query], i int) scaling.Sample {
-	e.inputs[i].noHistory = noHistoryInAPI
-	var podSelector string
-	if e.target.selector != nil {
-		podSelector = e.target.selector.String()
-	}
-	q, err := kubemetrics.QueryFor(e.autoScaler.Namespace, podSelector, &e.autoScaler.Spec.Metrics[i])
-	if err != nil {
-		return invalid(v1alpha1.ReasonInvalidSpec, err.Error())
-	}
-	to.add(q, use{metric: i}, kubemetrics.Timeout)
 	return scaling.Sample{}
 }

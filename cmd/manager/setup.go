@@ -167,7 +167,7 @@ func (p *operator) addReconcilers(source *prometheus.Client) error {
 	if err != nil {
 		return err
 	}
-	autoscalers.Sampler, autoscalers.KubeMetrics = sampler, apiSampler
+	autoscalers.Sampler, autoscalers.Sources = sampler, []controller.Source{controller.MetricsAPISource(apiSampler)}
 	return errors.Join(
 		p.mgr.Add(manager.RunnableFunc(apiSampler.Run)),
 		p.mgr.Add(manager.RunnableFunc(pods.Run)),
