@@ -125,10 +125,11 @@ type trigger struct {
 	} `json:"metadata"`
 }
 
+// queueTriggers also matches the types of queues that have no translation.
 var queueTriggers = regexp.MustCompile(`kafka|redis|rabbitmq|queue|servicebus|pubsub|jetstream|pulsar`)
 
 func (t *trigger) isQueueLength() bool {
-	return queueTriggers.MatchString(t.Type) && !strings.HasSuffix(t.Metadata.Mode, "Rate")
+	return (convert.IsQueue(t.Type) || queueTriggers.MatchString(t.Type)) && !strings.HasSuffix(t.Metadata.Mode, "Rate")
 }
 
 // triggers returns nothing for another kind than a ScaledObject.

@@ -58,6 +58,12 @@ var (
 	}
 )
 
+// IsQueue reports whether a type of trigger is translated to a query for a broker's exporter.
+func IsQueue(triggerType string) bool {
+	_, found := queues[triggerType]
+	return found
+}
+
 func (d *Draft) queueQuery(t *trigger, from queue) (*triggerQuery, error) {
 	q := &triggerQuery{trigger: t, activation: d.takeActivation(t, from.activationKey)}
 	q.profile.Endpoint = d.Endpoint
