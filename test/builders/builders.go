@@ -6,11 +6,11 @@ import (
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/binding/workload"
 )
 
 // AutoScaler builds an AutoScaler.
@@ -46,9 +46,16 @@ func (b *AutoScaler) UID(uid string) *AutoScaler { b.obj.UID = types.UID(uid); r
 // Target sets the Deployment.
 func (b *AutoScaler) Target(name string) *AutoScaler { b.obj.Spec.TargetRef.Name = name; return b }
 
+// Kind is a workload.Kind. Importing that would make the tests of pure packages compile all of client-go, once
+// for each architecture.
+type Kind interface {
+	GroupVersionKind() schema.GroupVersionKind
+}
+
 // Workload sets a target of any kind.
-func (b *AutoScaler) Workload(kind workload.Kind, name string) *AutoScaler {
-	b.obj.Spec.TargetRef = v1alpha1.TargetReference{APIVersion: kind.APIVersion, Kind: kind.Kind, Name: name}
+func (b *AutoScaler) Workload(kind Kind, name string) *AutoScaler {
+	apiVersion, kindName := kind.GroupVersionKind().ToAPIVersionAndKind()
+	b.obj.Spec.TargetRef = v1alpha1.TargetReference{APIVersion: apiVersion, Kind: kindName, Name: name}
 	return b
 }
 
