@@ -194,7 +194,13 @@ release-dry-run: ## Build and test all release files in dist/, and publish nothi
 test: ## Run all unit tests, and the acceptance and invariant tests on a real API server.
 	@for name in $(CORE_TESTS); do \
 		grep -qr "^func $$name" test/integration || { echo "test: CORE_TESTS lists $$name, but no test has that name" >&2; exit 1; }; done
+	@$(MAKE) --jobs=2 --keep-going test-unit test-core
+
+# The tests on the API server mostly wait, so they run alongside the unit tests.
+.PHONY: test-unit test-core
+test-unit:
 	@$(GO_TEST) ./... | grep --line-buffered -v '\[no test files\]$$'
+test-core:
 	@$(GO_TEST_INTEGRATION) -run='^$(call any-of,$(CORE_TESTS))' ./test/integration
 
 .PHONY: test-all
@@ -206,11 +212,14 @@ test-all: ## Run test and test-rest.
 test-rest: ## Run test-concurrent, test-integration, test-numbers and test-modules.
 	@$(MAKE) --jobs=1 test-concurrent test-integration test-numbers test-modules
 
-.PHONY: test-concurrent build-concurrent
+# Compiles what two targets need for themselves alone, and runs no test.
+.PHONY: compile-rest
+compile-rest:
+	@$(MAKE) --jobs=1 test-concurrent test-numbers GO_TEST='$(GO_TEST) -exec=true' >/dev/null
+
+.PHONY: test-concurrent
 test-concurrent: ## Run the unit tests of concurrent packages with the race detector.
 	@$(GO_TEST) -race $(CONCURRENT)
-build-concurrent:
-	@$(GO_TEST) -race -exec=true $(CONCURRENT) >/dev/null
 
 .PHONY: test-integration
 test-integration: ## Run the tests on an API server or a Prometheus that make test leaves out, including the compatibility gate.

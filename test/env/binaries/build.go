@@ -2,6 +2,7 @@ package binaries
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -288,6 +289,8 @@ func goCommand(ctx context.Context, j job, messages *goMessages, args ...string)
 	cmd.Dir = j.dir
 	// Ignore any go.work, and never change the pinned versions.
 	cmd.Env = append(os.Environ(), "GOWORK=off", "GOFLAGS="+strings.TrimSpace(os.Getenv("GOFLAGS")+" -mod=readonly -buildvcs=false"))
+	// The compiler is about a sixth faster if it collects garbage less often.
+	cmd.Env = append(cmd.Env, "GOGC="+cmp.Or(os.Getenv("GOGC"), "300"))
 	var stdout bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &stdout, messages
 	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGINT) }
