@@ -26,17 +26,26 @@ func ceilingWarnings(a *v1alpha1.AutoScaler, i int, measure *scaling.PodMetric, 
 	if err != nil {
 		return nil
 	}
-	most, format := ceiling.Cores(&pod().Spec, request.Container, nil), "%.4g cores"
+	most, format := ceiling.Cores(&pod().Spec, request.Container, nil), formatCores
 	if measure.RelativeToRequest {
 		requested := kubepods.Describe(pod(), request).Request
 		if requested == 0 {
 			return nil
 		}
-		most, format = 100*most/requested, "%.0f%%"
+		most, format = 100*most/requested, formatPercent
 	}
 	target, tolerance := policy.Metrics[i].TargetPerReplica, policy.Metrics[i].Behavior.ToleranceUp
 	if !ceiling.OutOfReach(target, tolerance, most) {
 		return nil
 	}
-	return []string{fmt.Sprintf(warnOutOfReach, i, fmt.Sprintf(format, target*(1+tolerance)), fmt.Sprintf(format, most))}
+	return []string{fmt.Sprintf(warnOutOfReach, i, format(target*(1+tolerance)), format(most))}
 }
+
+func formatCores(cores float64) string {
+	if text := fmt.Sprintf("%.4g", cores); text != "1" {
+		return text + " cores"
+	}
+	return "1 core"
+}
+
+func formatPercent(percent float64) string { return fmt.Sprintf("%.0f%%", percent) }

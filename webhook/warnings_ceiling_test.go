@@ -31,6 +31,7 @@ func TestCeilingWarnings(t *testing.T) {
 		"accepts any target without a limit":         {unlimited + proxy, utilization(500), "", ""},
 		"uses the metric's tolerance":                {guaranteed, utilization(80) + `, behavior: {toleranceUp: "0.3"}`, "104%", "100%"},
 		"warns of a target in cores":                 {guaranteed, "resource: {name: cpu, target: {type: AverageValue, averageValue: 500m}}", "0.55 cores", "0.5 cores"},
+		"writes a single core":                       {"{name: app, resources: {requests: {cpu: 1}, limits: {cpu: 1}}}", "resource: {name: cpu, target: {type: AverageValue, averageValue: 1}}", "1.1 cores", "1 core"},
 		"ignores memory":                             {guaranteed, "resource: {name: memory, target: {type: AverageValue, averageValue: 1Gi}}", "", ""},
 		"looks only at a named container": {
 			guaranteed + proxy, "containerResource: {name: cpu, container: app, target: {type: Utilization, averageUtilization: 83}}", "", "",
