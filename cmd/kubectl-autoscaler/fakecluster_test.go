@@ -28,11 +28,13 @@ var servedKinds = map[string][]string{
 	"autoscale.example.com/v1alpha1": {"AutoScaler", "ScaleBinding"},
 }
 
-// fakeCluster serves objects as an API server does, and a constant load for every Service as its proxy does. It ignores
-// writes. The tests in test/operator use a real API server.
+// fakeCluster serves objects as an API server does, and a constant load for every Service as its proxy does. The tests in
+// test/operator use a real API server.
 type fakeCluster struct {
 	objects []*unstructured.Unstructured
 	url     string
+	// onPatch responds to a patch. If it is nil, writes are ignored.
+	onPatch http.HandlerFunc
 }
 
 // useCluster starts a cluster with some manifests, and makes it that of the kubeconfig.
@@ -86,6 +88,10 @@ func serveJSON(body any) http.HandlerFunc {
 
 func (c *fakeCluster) serveObjects(apiVersion, kind string) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
+		if r.Method == http.MethodPatch && c.onPatch != nil {
+			c.onPatch(w, r)
+			return
+		}
 		namespace, name := r.PathValue("namespace"), r.PathValue("name")
 		selector, _ := labels.Parse(r.FormValue("labelSelector")) // the client has built it
 		list := &unstructured.UnstructuredList{}

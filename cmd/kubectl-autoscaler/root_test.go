@@ -31,7 +31,7 @@ func TestACommandThatDoesNotExistIsAnError(t *testing.T) {
 		code      int
 		out, errs string
 	}{
-		"nothing":           {nil, cli.ExitOK, "Usage:", ""},
+		"nothing":           {[]string{}, cli.ExitOK, "Usage:", ""},
 		"version":           {[]string{"version"}, cli.ExitOK, "kubectl autoscaler version " + version + "\n", ""},
 		"misspelled":        {[]string{"vaildate"}, cli.ExitError, "", "error: unknown command \"vaildate\" for \"kubectl autoscaler\"\n\nDid you mean this?\n\tvalidate\n"},
 		"unlike any":        {[]string{"bogus"}, cli.ExitError, "", `unknown command "bogus" for "kubectl autoscaler"`},

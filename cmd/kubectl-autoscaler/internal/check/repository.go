@@ -3,6 +3,8 @@ package check
 import (
 	"context"
 	"fmt"
+	"reflect"
+	"sync"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -59,13 +61,25 @@ func newRepository(in *installation.Installation, now clock.PassiveClock) (*repo
 	if r.chartProfiles, err = in.ChartProfiles(); err != nil {
 		return nil, err
 	}
-	if r.registered, err = binding.NewManagers(binding.ManagersOptions{Registered: r.config.Managers}); err == nil {
+	if r.registered, err = compileManagers(r.config.Managers); err == nil {
 		r.rules, err = rules.New(r.config.Rules, r.config.Defaults.Defaults)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", in.Path, err)
 	}
 	return r, nil
+}
+
+// defaultManagers are compiled once, which takes longer than checking a few objects.
+var defaultManagers = sync.OnceValues(func() (*binding.Managers, error) {
+	return binding.NewManagers(binding.ManagersOptions{Registered: binding.DefaultManagers()})
+})
+
+func compileManagers(registered []binding.ManagerConfig) (*binding.Managers, error) {
+	if reflect.DeepEqual(registered, binding.DefaultManagers()) {
+		return defaultManagers()
+	}
+	return binding.NewManagers(binding.ManagersOptions{Registered: registered})
 }
 
 func (r *repository) isConfigured() bool { return r.installation.Path != "" }

@@ -64,6 +64,18 @@ func file(t *testing.T, name, text string) string {
 	return path
 }
 
+// rarelyPolled copies a file, with its HPA as an AutoScaler that decides every five minutes. That makes the search much
+// cheaper, for tests that depend neither on the kind nor on how quickly it reacts.
+func rarelyPolled(t *testing.T, path string) string {
+	t.Helper()
+	text, err := os.ReadFile(path)
+	require.NoError(t, err)
+	return file(t, filepath.Base(path), strings.NewReplacer(
+		"autoscaling/v2", "autoscale.example.com/v1alpha1", input.KindHPA, input.KindAutoScaler, "scaleTargetRef:", "pollIntervalSeconds: 300\n  targetRef:",
+		"{type: Resource", "{name: cpu", "- type: Resource", "- name: cpu", "{type: Pods", "{name: rps",
+	).Replace(string(text)))
+}
+
 // wave moves around 500 by half of that in the course of a day.
 func wave(at time.Time) float64 {
 	return math.Round(500 * (1 + 0.5*math.Sin(2*math.Pi*at.Sub(begin).Hours()/24)))

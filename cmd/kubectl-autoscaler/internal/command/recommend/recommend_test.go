@@ -40,41 +40,37 @@ func TestFiles(t *testing.T) {
 		assert.Equal(t, r.Recommended.Settings, applied.Replay.Current.Settings)
 		assert.Equal(t, r.Recommended.Test.ReplicaHours, applied.Replay.Current.Test.ReplicaHours)
 	})
-	t.Run("shows what an AutoScaler adds, with the profile that its forecast needs", func(t *testing.T) {
-		t.Parallel()
-		load := loadFile(t, 10, officeHours)
-		o := run(t, "-f", "testdata/hpa.yaml", "--load", load, "-o", "yaml", "--autoscalers")
-		require.Equal(t, cli.ExitOK, o.code, o.err)
-		for _, want := range []string{"kind: AutoScaler", "mode: Scale", "metricProfileRef: cpu", "dryRun: true", "metricProfiles.enabled"} {
-			assert.Contains(t, o.out, want)
-		}
-	})
-	t.Run("prints the AutoScaler as handover drafts it", func(t *testing.T) {
+	t.Run("prints an AutoScaler", func(t *testing.T) {
 		t.Parallel()
 		const downscaler = "annotations: {downscaler/uptime: Mon-Fri 07:00-19:00 UTC, downscaler/downtime-replicas: '1'}"
 		canary := file(t, "canary.yaml", "{apiVersion: flagger.app/v1beta1, kind: Canary, metadata: {name: web, namespace: shop}, spec: {targetRef: {name: web}}}")
 		hpa := edited(t, "hpa.yaml", "labels: {team: checkout}", downscaler)
 		o := run(t, "-f", hpa, "-f", canary, "--load", loadFile(t, 10, officeHours), "-o", "yaml", "--autoscalers")
 		require.Equal(t, cli.ExitOK, o.code, o.err)
-		for _, want := range []string{"mode: Scale", "name: web-primary", "# Review: Flagger keeps", "start: 0 7 * * 1,2,3,4,5", "# Review: kube-downscaler"} {
-			assert.Contains(t, o.out, want)
+		for name, texts := range map[string][]string{
+			"with the profile that its forecast needs": {"kind: AutoScaler", "mode: Scale", "metricProfileRef: cpu", "dryRun: true", "metricProfiles.enabled"},
+			"as handover drafts it":                    {"name: web-primary", "# Review: Flagger keeps", "start: 0 7 * * 1,2,3,4,5", "# Review: kube-downscaler"},
+		} {
+			for _, want := range texts {
+				assert.Contains(t, o.out, want, name)
+			}
 		}
 	})
 	t.Run("warns of a capacity below the target, and of the shortage that follows", func(t *testing.T) {
 		t.Parallel()
-		o := run(t, "-f", "testdata/hpa.yaml", "--load", week, "--capacity", "0.8")
+		o := run(t, "-f", rarelyPolled(t, "testdata/hpa.yaml"), "--load", week, "--capacity", "0.8")
 		assert.Regexp(t, `--capacity 0.8 is below the target of metric cpu.* Did you mean 80%\?`, o.out)
 		assert.Contains(t, o.out, "short of capacity for 1440 minutes a day")
 	})
 	t.Run("names the unit if the load is far below what one pod handles", func(t *testing.T) {
 		t.Parallel()
 		cores := loadFile(t, 7, func(at time.Time) float64 { return wave(at) / 100 })
-		o := run(t, "-f", "testdata/hpa.yaml", "--load", cores)
+		o := run(t, "-f", rarelyPolled(t, "testdata/hpa.yaml"), "--load", cores)
 		assert.Regexp(t, `peaks at 7.5, although a single pod can handle 100\. .* in percent of its request`, o.out)
 	})
 	t.Run("raises another target only with a capacity", func(t *testing.T) {
 		t.Parallel()
-		args := []string{"-f", file(t, "hpa.yaml", hpaWith("web", adapterMetric)), "--load", week}
+		args := []string{"-f", rarelyPolled(t, file(t, "hpa.yaml", hpaWith("web", adapterMetric))), "--load", week}
 		target := func(args ...string) float64 {
 			value, err := strconv.ParseFloat(runJSON(t, cli.ExitOK, args...).Workloads[0].Replay.Best().Settings.Targets[0].Value, 64)
 			require.NoError(t, err)

@@ -99,7 +99,7 @@ func TestChange(t *testing.T) {
 	})
 	t.Run("says if a raised minimum all but ends autoscaling", func(t *testing.T) {
 		t.Parallel()
-		o := run(t, "-f", "testdata/guaranteed.yaml", "--load", loadFile(t, 7, func(at time.Time) float64 {
+		o := run(t, "-f", rarelyPolled(t, "testdata/guaranteed.yaml"), "--load", loadFile(t, 7, func(at time.Time) float64 {
 			if at.Hour() == at.Day() {
 				return 1500
 			}
@@ -135,14 +135,15 @@ func TestLowestMinimum(t *testing.T) {
 	t.Parallel()
 	low := func(at time.Time) float64 { return daily(at) / 15 }
 	idle := "--load=" + loadFile(t, 7, low)
-	const pinned = "-f=testdata/pinned.yaml"
+	const hpa = "-f=testdata/pinned.yaml"
+	pinned := "-f=" + rarelyPolled(t, "testdata/pinned.yaml")
 	t.Run("needs a whole week", func(t *testing.T) {
-		o := run(t, pinned, "--load", loadFile(t, 6, low), "-o=yaml", "--lowest-minimum=6")
+		o := run(t, hpa, "--load", loadFile(t, 6, low), "-o=yaml", "--lowest-minimum=6")
 		assert.Empty(t, o.out)
 		assert.Regexp(t, "at its minimum of 12 .* only with a whole week of history", o.err)
 	})
 	t.Run("leads the report, and is totaled apart", func(t *testing.T) {
-		assert.Regexp(t, `^Findings:\n  - shop/hpa/web: It is at its minimum of 12 .* request 24 cores .*\n.*A minimum of 6 .* --lowest-minimum 6`, run(t, pinned, idle).out)
+		assert.Regexp(t, `^Findings:\n  - shop/hpa/web: It is at its minimum of 12 .* request 24 cores .*\n.*A minimum of 6 .* --lowest-minimum 6`, run(t, hpa, idle).out)
 		total := runJSON(t, cli.ExitOK, pinned, idle).Total
 		assert.Equal(t, result.LowerMinimumTotal{Count: 1, SavedReplicas: 6, SavedCores: 12}, total.LowerMinimums)
 		assert.Equal(t, total.Current, total.Recommended)
@@ -158,7 +159,7 @@ func TestLowestMinimum(t *testing.T) {
 		assert.Contains(t, run(t, pinned, "-f", budget, idle, "-o=yaml", "--lowest-minimum=2").out, "minReplicas: 9\n")
 	})
 	t.Run("is on the page with its flags, but without those that can hold credentials", func(t *testing.T) {
-		page := run(t, pinned, idle, "-o=html", "--lowest-minimum=2", "--prometheus-header=Authorization: hunter2").out
+		page := run(t, hpa, idle, "-o=html", "--lowest-minimum=2", "--prometheus-header=Authorization: hunter2").out
 		assert.Contains(t, page, "--lowest-minimum=2")
 		assert.Contains(t, page, "--filename=testdata/pinned.yaml")
 		assert.Contains(t, page, "minReplicas: 6")
@@ -170,16 +171,16 @@ func TestExplanations(t *testing.T) {
 	t.Parallel()
 	week := "--load=" + loadFile(t, 7, daily)
 	t.Run("say why a capacity above the request does not count", func(t *testing.T) {
-		o := run(t, "-f", file(t, "hpa.yaml", hpaWith("web", cpuMetric)), week, "--capacity=150%")
+		o := run(t, "-f", rarelyPolled(t, file(t, "hpa.yaml", hpaWith("web", cpuMetric))), week, "--capacity=150%")
 		assert.Contains(t, o.out, "a limit may be as low as the request")
 	})
 	t.Run("say that a target in cores is not raised for unknown pods", func(t *testing.T) {
 		const inCores = `{type: Resource, resource: {name: cpu, target: {type: AverageValue, averageValue: "50"}}}`
-		o := run(t, "-f", file(t, "hpa.yaml", hpaWith("web", inCores)), week, "--capacity=150")
+		o := run(t, "-f", rarelyPolled(t, file(t, "hpa.yaml", hpaWith("web", inCores))), week, "--capacity=150")
 		assert.Contains(t, o.out, "are not all known, so the CPU target is not raised")
 	})
 	t.Run("name the lowest reserve", func(t *testing.T) {
-		assert.Contains(t, run(t, "-f=testdata/guaranteed.yaml", week, "--reserve=0%").out, "The reserve is never less than 5%")
+		assert.Contains(t, run(t, "-f", rarelyPolled(t, "testdata/guaranteed.yaml"), week, "--reserve=0%").out, "The reserve is never less than 5%")
 	})
 	t.Run("have no pod use more than its limit", func(t *testing.T) {
 		o := run(t, "-f", edited(t, "sidecar.yaml", "averageUtilization: 60", "averageUtilization: 83"), week)
