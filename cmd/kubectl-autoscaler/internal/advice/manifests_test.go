@@ -22,7 +22,7 @@ func TestOwnManifest(t *testing.T) {
 	const cron = `{type: cron, metadata: {timezone: UTC, start: 0 8 * * *, end: 0 18 * * *, desiredReplicas: "5"}}`
 	for name, tc := range map[string]struct{ given, want string }{
 		"sets a ScaledObject's trigger by its own key, and drops what the server maintains": {
-			given: strings.Replace(scaledObjectWith("web", cron+","+queue), "namespace:", served, 1) + "  advanced:\nstatus: {hpaName: h}",
+			given: strings.Replace(scaledObjectWith(cron+","+queue), "namespace:", served, 1) + "  advanced:\nstatus: {hpaName: h}",
 			want: `{apiVersion: keda.sh/v1alpha1, kind: ScaledObject, metadata: {name: web, namespace: shop, annotations: {owner: me}}, spec: {
 				scaleTargetRef: {name: web}, minReplicaCount: 3, maxReplicaCount: 40, triggers: [` + cron + "," + strings.Replace(queue, "topic:", `lagThreshold: "70", topic:`, 1) + `],
 				advanced: {horizontalPodAutoscalerConfig: {behavior: {scaleDown: {stabilizationWindowSeconds: 600}}}}}}`,
@@ -69,7 +69,7 @@ func TestDraftManifest(t *testing.T) {
 	}
 	t.Run("has none if only the primary scales to zero", func(t *testing.T) {
 		const trigger = `{type: prometheus, metadata: {serverAddress: "http://prometheus", query: "sum(rate(requests[1m]))", threshold: "50"}}`
-		_, err := withCanary(t, scaledObjectWith("web", trigger), "minReplicas: 0")
+		_, err := withCanary(t, scaledObjectWith(trigger), "minReplicas: 0")
 		assert.ErrorContains(t, err, "allows 0 replicas")
 	})
 	t.Run("raises the minimum only for a downscaler's uptime", func(t *testing.T) {
@@ -82,7 +82,7 @@ func TestDraftManifest(t *testing.T) {
 
 func TestExcerpt(t *testing.T) {
 	const trigger = `{type: prometheus, metadata: {serverAddress: "http://me:hunter2@prometheus", query: "sum(rate(requests[1m]))", threshold: "10"}}` //nolint:gosec // the test needs a password to leave out
-	an := newAnalysis(t, strings.Replace(scaledObjectWith("web", trigger), "namespace:", "annotations: {token: hunter2}, namespace:", 1), "")
+	an := newAnalysis(t, strings.Replace(scaledObjectWith(trigger), "namespace:", "annotations: {token: hunter2}, namespace:", 1), "")
 	today, chosen := tune.Settings{Targets: []float64{10}, MinReplicas: 2}, tune.Settings{Targets: []float64{12}, MinReplicas: 3}
 	got, err := an.excerpt(today, chosen)
 	require.NoError(t, err)
@@ -92,15 +92,15 @@ func TestExcerpt(t *testing.T) {
 	assert.Equal(t, 2, strings.Count(whole, "hunter2"), "the autoscaler is not modified")
 }
 
-func scaledObjectWith(name, triggers string) string {
+func scaledObjectWith(triggers string) string {
 	return fmt.Sprintf(`---
 apiVersion: keda.sh/v1alpha1
 kind: ScaledObject
-metadata: {name: %[1]s, namespace: shop}
+metadata: {name: web, namespace: shop}
 spec:
-  scaleTargetRef: {name: %[1]s}
+  scaleTargetRef: {name: web}
   minReplicaCount: 2
   maxReplicaCount: 40
-  triggers: [%[2]s]
-`, name, triggers)
+  triggers: [%s]
+`, triggers)
 }
