@@ -152,20 +152,21 @@ func (s *stranger) requireChange(t *testing.T, w *result.Workload) *result.Repla
 	return r
 }
 
-const idleBudget = `---
-{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: idle, namespace: shop}, spec: {minAvailable: 5, selector: {matchLabels: {app: idle}}}}
+const protectedBudget = `---
+{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: protected, namespace: shop}, spec: {minAvailable: 5, selector: {matchLabels: {app: protected}}}}
 `
 
 func TestCluster(t *testing.T) {
 	s := startStranger(t)
-	for _, name := range []string{"web", "web-api", "young", "overridden", "idle"} {
+	for _, name := range []string{"web", "web-api", "young", "overridden", "idle", "protected"} {
 		s.deploy(t, "Deployment", name, "cpu: 500m")
 	}
 	s.deploy(t, "Deployment", "unrequested", "memory: 1Gi")
 	s.deploy(t, "StatefulSet", "db", "cpu: 500m")
 	const containerMetric = "{type: ContainerResource, containerResource: {name: cpu, container: main, target: {type: AverageValue, averageValue: 250m}}}"
 	s.apply(t, hpaWith("web", cpuMetric)+hpaWith("young", cpuMetric)+hpaWith("unrequested", cpuMetric)+hpaWith("orphan", cpuMetric)+hpaWith("overridden", cpuMetric)+
-		strings.Replace(hpaWith("idle", cpuMetric), "minReplicas: 2", "minReplicas: 8", 1)+idleBudget+
+		strings.Replace(hpaWith("idle", cpuMetric), "minReplicas: 2", "minReplicas: 8", 1)+
+		strings.Replace(hpaWith("protected", cpuMetric), "minReplicas: 2", "minReplicas: 8", 1)+protectedBudget+
 		strings.Replace(hpaWith("db", containerMetric), "kind: Deployment", "kind: StatefulSet", 1))
 	s.record(t, 10, backfill.Workload{
 		Name: "web",
@@ -187,6 +188,7 @@ func TestCluster(t *testing.T) {
 	s.record(t, 2, backfill.Workload{Name: "young"})
 	s.record(t, 2, backfill.Workload{Name: "overridden", Utilization: 0.25})
 	s.record(t, 1, backfill.Workload{Name: "idle", Load: backfill.Constant(0.25), Utilization: 0.0625})
+	s.record(t, 8, backfill.Workload{Name: "protected", Load: backfill.Constant(0.25), Utilization: 0.0625})
 
 	t.Run("without any CRD", func(t *testing.T) {
 		fleet := runJSON(t, cli.ExitOK, s.as("reader", "-A")...)
@@ -205,6 +207,11 @@ func TestCluster(t *testing.T) {
 			assert.InDelta(t, 3.75, w.Findings[0].IdleCores, 0.05)
 			assert.Contains(t, w.Findings[0].Message, "only with a whole week of history")
 			assert.Nil(t, w.LowerMinimum)
+		})
+		t.Run("proposes a lower minimum that leaves room for a PodDisruptionBudget", func(t *testing.T) {
+			proposal := named(t, fleet, "hpa/protected").LowerMinimum
+			require.NotNil(t, proposal)
+			assert.EqualValues(t, 6, proposal.To)
 		})
 		t.Run("names the cluster and the period", func(t *testing.T) {
 			assert.NotEmpty(t, fleet.Run.Cluster)
