@@ -9,12 +9,17 @@ import (
 // adapterMaxAgeSeconds covers the adapters of cloud providers, whose values are some minutes old when they arrive.
 const adapterMaxAgeSeconds = 300
 
-// followAdapter makes an Object or External metric read its adapter as an HPA does.
+// followAdapter makes a Pods, Object or External metric read its adapter as an HPA does, where a setting can.
 func (d *Draft) followAdapter(m *v1alpha1.MetricSpec) {
-	if m.Object == nil && m.External == nil {
+	if m.Resource != nil || m.ContainerResource != nil {
+		return
+	}
+	d.note(NeedsReview, "If an adapter reports a negative value, the HPA goes to its minimum or its maximum, while the draft keeps the count. prometheus-adapter can turn infinity, and the NaN of an external metric, into one. If that happens when the service is idle, write its metricsQuery as (QUERY) >= 0 < +Inf or (QUERY) > bool +Inf.")
+	if m.Pods != nil {
 		return
 	}
 	m.MaxAgeSeconds = adapterMaxAgeSeconds
+	d.note(NeedsReview, "The HPA does not scale down while a metric fails. For an Object or External metric, the draft goes on with its last value for up to %d s. If the adapter's values are always fresh, lower maxAgeSeconds.", adapterMaxAgeSeconds)
 	d.note(Remark, "An HPA ignores the age of a value. The draft scales down on values that are up to %d s old (maxAgeSeconds), and reports StaleSample for older ones.", adapterMaxAgeSeconds)
 	if m.External == nil {
 		return

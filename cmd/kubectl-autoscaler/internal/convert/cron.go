@@ -44,6 +44,9 @@ func (d *Draft) addCronTrigger(t *trigger) error {
 	if len(recurrences) > 1 || recurrences[0].start != start {
 		d.note(Remark, "KEDA keeps trigger %s active whenever its next end comes before its next start. Its schedules cover those periods; check that they are the ones you intended.", t.id)
 	}
+	if zone == "" || replicas == 0 {
+		d.note(NeedsReview, "KEDA rejects trigger %s, because it needs a timezone and desiredReplicas above 0, and then does not scale at all. The draft does, and its schedule has a minimum of %d in %s.", t.id, floor, cmp.Or(zone, "UTC"))
+	}
 	if !exact {
 		d.note(NeedsReview, "The periods of trigger %s differ from year to year. Its schedules cover the longest of them.", t.id)
 	}
@@ -54,6 +57,14 @@ func (d *Draft) addCronTrigger(t *trigger) error {
 		d.note(Remark, "A schedule has a fixed duration. If the clocks change while it is active, it ends that much earlier or later than the cron trigger.")
 	}
 	return nil
+}
+
+// noteStartOfCron must be called after the pause annotations have changed the behavior.
+func (d *Draft) noteStartOfCron() {
+	s := &d.AutoScaler.Spec
+	if len(s.Schedules) > 0 && s.Behavior != nil && s.Behavior.ScaleUp != nil && s.Behavior.ScaleUp.SelectPolicy == v1alpha1.SelectDisabled {
+		d.note(NeedsReview, "A schedule raises the count even while scale-ups are disabled or paused, whereas a cron trigger does not. To prevent that, set paused: true.")
+	}
 }
 
 // noteEndOfCron is about the scale-down window, which in a draft with metrics remembers only what those asked for.

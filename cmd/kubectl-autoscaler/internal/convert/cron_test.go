@@ -25,7 +25,7 @@ func TestCronTrigger(t *testing.T) {
 
 		assertYAML(t, "[{name: cron-0, start: 0 8 * * 1-5, timeZone: Europe/Berlin, durationSeconds: 36000, minReplicas: 6}]", a.Spec.Schedules)
 		assert.NotContains(t, out, "metrics")
-		assert.NotContains(t, advice, reviewHeading)
+		assertReview(t, advice)
 	})
 	for name, tc := range map[string]struct {
 		start, end string
@@ -46,7 +46,7 @@ func TestCronTrigger(t *testing.T) {
 		t.Run("is active when KEDA's is, "+name, func(t *testing.T) {
 			a, _, advice := drafted(t, keda(cronTrigger(tc.start, tc.end)))
 			assert.Len(t, a.Spec.Schedules, tc.schedules)
-			assert.NotContains(t, advice, reviewHeading)
+			assertReview(t, advice)
 
 			starts, err := convert.CronParser.Parse(tc.start)
 			require.NoError(t, err)
@@ -79,4 +79,16 @@ func TestCronTrigger(t *testing.T) {
 			assert.Contains(t, complaint, tc.want)
 		})
 	}
+}
+
+func TestCronTriggerThatKEDARejects(t *testing.T) {
+	for _, metadata := range []string{"desiredReplicas: '2'", "desiredReplicas: '0', timezone: UTC"} {
+		_, _, advice := drafted(t, keda("type: cron, metadata: {start: 0 8 * * *, end: 0 9 * * *, "+metadata+"}"))
+		assertReview(t, advice, "KEDA rejects trigger cron-0")
+	}
+}
+
+func TestCronTriggerWithoutScaleUps(t *testing.T) {
+	_, _, advice := drafted(t, withMetadata(keda(cronTrigger("0 8 * * *", "0 9 * * *")), "{name: web, annotations: {"+pausedScaleOutAnnotation+": 'true'}}"))
+	assertReview(t, advice, "even while scale-ups are disabled")
 }

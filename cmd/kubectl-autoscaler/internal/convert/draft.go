@@ -43,6 +43,8 @@ type Draft struct {
 	servers []string
 	// sources counts the triggers that the metrics depend on, cpu and memory included.
 	sources int
+	// failsWhenEmpty means that a metric has no valid sample where KEDA reads an empty result as 0.
+	failsWhenEmpty bool
 	// awakeBecause is why a draft that could scale to zero must not.
 	awakeBecause string
 }

@@ -38,7 +38,7 @@ func (d *Draft) applyFormula(m scalingModifiers, triggers []*trigger, queries []
 		case t.Type == "cron":
 			d.note(NeedsReview, "KEDA ignores trigger %s, because the formula of scalingModifiers does not use it. Remove its schedule if you do not want it.", t.id)
 		default:
-			d.note(Remark, "Trigger %s is left out, because the formula of scalingModifiers does not use it while the triggers work.", t.id)
+			d.note(NeedsReview, "Trigger %s is left out, because the formula of scalingModifiers does not use it. If it fails, KEDA stops following the formula, but the draft does not.", t.id)
 		}
 	}
 	d.noteFormula(f, m)
@@ -48,7 +48,17 @@ func (d *Draft) applyFormula(m scalingModifiers, triggers []*trigger, queries []
 
 func (d *Draft) noteFormula(f *formula, m scalingModifiers) {
 	if f.needsWitness() && len(f.termsWith(emptyZeroByDefault)) > 0 {
+		d.failsWhenEmpty = true
 		d.note(NeedsReview, `KEDA counts an empty result as 0. The formula does so while one of its triggers has data, and otherwise the draft does not scale down. If they are all empty whenever there is no work, set ignoreNullValues: "true" in each and draft it again.`)
+	}
+	if f.hasQueueAmongTerms() {
+		d.note(NeedsReview, "While a queue of the formula cannot be read, KEDA stops following the formula. The draft counts the queue as 0 and does not scale down, but the other triggers can still scale the draft up.")
+	}
+	if f.isUnguarded {
+		d.note(NeedsReview, "If the query of a trigger in the formula returns several series, KEDA keeps the count, whereas the draft adds them up.")
+	}
+	if f.uses("-") {
+		d.note(NeedsReview, "If the formula is negative, the draft counts it as 0, whereas KEDA's HPA can take it for an overflow and go to the maximum.")
 	}
 	if f.uses("/") {
 		d.note(NeedsReview, "The formula divides by a trigger. If that is 0 while the dividend is not, the draft keeps the count, whereas KEDA's result is undefined.")
@@ -67,6 +77,8 @@ type formula struct {
 	operators []string
 	// terms are the queries of the triggers that it uses.
 	terms []triggerQuery
+	// isUnguarded means that the query has no room to check that each term is a single series.
+	isUnguarded bool
 }
 
 func newFormula(text string, triggers []*trigger, queries []triggerQuery) (*formula, error) {
@@ -118,6 +130,21 @@ func (f *formula) needsWitness() bool {
 	return len(f.termsWith(emptyFails)) == 0 && len(f.termsWith(emptyZero)) < len(f.terms)
 }
 
+func (f *formula) hasQueueAmongTerms() bool {
+	return len(f.termsWith(emptyUnknown)) > 0 && len(f.terms) > 1
+}
+
+// singleSeriesGuard returns the conditions that empty the query if a term has several series, which is an error to KEDA.
+func (f *formula) singleSeriesGuard() string {
+	var guard strings.Builder
+	for _, term := range f.termsWith(emptyZeroByDefault, emptyZero, emptyFails) {
+		if !isOneSeries(term) {
+			guard.WriteString("\nunless on () count" + term + " > 1")
+		}
+	}
+	return guard.String()
+}
+
 // query returns the formula with the conditions under which it has a value.
 func (f *formula) query() string {
 	query := f.result.query
@@ -152,9 +179,13 @@ func (f *formula) combine(m scalingModifiers) (triggerQuery, error) {
 	if q.profile.Query = f.query(); len(q.profile.Query) > prometheus.MaxTemplateBytes {
 		return q, errTooLong
 	}
+	guarded := q.profile.Query + f.singleSeriesGuard()
+	if f.isUnguarded = len(guarded) > prometheus.MaxTemplateBytes; !f.isUnguarded {
+		q.profile.Query = guarded
+	}
 	// A queue that its exporter does not report has an unknown length. The other terms may then only scale up.
-	if queues := f.termsWith(emptyUnknown); len(queues) > 0 && len(f.terms) > 1 {
-		q.profile.Freshness = &v1alpha1.Freshness{Query: "group" + strings.Join(queues, " * group"), MinHealthyShare: "1"}
+	if f.hasQueueAmongTerms() {
+		q.profile.Freshness = &v1alpha1.Freshness{Query: "group" + strings.Join(f.termsWith(emptyUnknown), " * group"), MinHealthyShare: "1"}
 	}
 	return q, nil
 }

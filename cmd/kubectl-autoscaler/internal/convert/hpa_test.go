@@ -38,7 +38,7 @@ func TestHPAMetrics(t *testing.T) {
 
 				assertYAML(t, "[{name: "+name+", "+tc.entry+"}]", a.Spec.Metrics)
 				assert.Empty(t, profiles)
-				assert.NotContains(t, advice, reviewHeading)
+				assertReview(t, advice)
 				if tc.optIn == "" {
 					assert.NotContains(t, advice, prerequisiteHeading)
 				} else {
@@ -88,7 +88,7 @@ func TestHPAv1(t *testing.T) {
 - {name: rps, type: Object, maxAgeSeconds: 300, object: {describedObject: {kind: Service, name: web}, metric: {name: rps}, target: {type: AverageValue, averageValue: 2k}}}
 - {name: cpu, type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization: 70}}}`, a.Spec.Metrics)
 		assert.Empty(t, a.Annotations)
-		assert.NotContains(t, advice, reviewHeading)
+		assertReview(t, advice)
 	})
 	t.Run("reads the behavior in the API server's capitalization", func(t *testing.T) {
 		a, _, _ := drafted(t, hpaV1(behaviorAnnotation, `{"ScaleUp":null,"ScaleDown":{"StabilizationWindowSeconds":60,"SelectPolicy":"Min","Policies":[{"Type":"Pods","Value":1,"PeriodSeconds":30}]}}`))

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -44,12 +45,6 @@ type scaledObjectSpec struct {
 		} `json:"horizontalPodAutoscalerConfig"`
 		ScalingModifiers scalingModifiers `json:"scalingModifiers"`
 	} `json:"advanced"`
-}
-
-type kedaFallback struct {
-	FailureThreshold int32  `json:"failureThreshold"`
-	Replicas         int32  `json:"replicas"`
-	Behavior         string `json:"behavior"`
 }
 
 // KEDA's defaults.
@@ -119,9 +114,20 @@ func (d *Draft) translateScaledObject(allowZero bool) error {
 	}
 	d.noteKEDAZeroDifferences(s)
 	d.setPauses(object.Annotations)
+	d.noteStartOfCron()
 	d.setFallback(s)
+	d.noteRedisOutage(s)
 	d.noteKEDASettings(s)
 	return nil
+}
+
+// noteRedisOutage is about KEDA's reaction to a failure: it builds all scalers anew, and that of Redis needs a connection.
+func (d *Draft) noteRedisOutage(s *scaledObjectSpec) {
+	external := slices.DeleteFunc(slices.Clone(s.Triggers), (*trigger).isResource)
+	usesRedis := slices.ContainsFunc(external, func(t *trigger) bool { return strings.HasPrefix(t.Type, "redis") })
+	if usesRedis && (len(external) > 1 || d.AutoScaler.Spec.Fallback != nil) {
+		d.note(NeedsReview, "While Redis is unreachable, KEDA applies no fallback and reads only its cpu and memory triggers. The draft still follows its other metrics, its schedules and its fallback.")
+	}
 }
 
 // noteKEDASettings names the settings that an AutoScaler has no counterpart for.
@@ -173,38 +179,5 @@ func (d *Draft) setPauses(annotations map[string]string) {
 	disable(pausedScaleOutAnnotation, "scaleUp", &b.ScaleUp)
 	if d.scalesToZero() && isAnnotationOn(annotations, pausedScaleOutAnnotation) {
 		d.note(NeedsReview, "Unlike %s, selectPolicy: Disabled still wakes an idle workload. To keep it at 0, set paused: true.", pausedScaleOutAnnotation)
-	}
-}
-
-// setFallback never lowers the count, because missing data does not mean that the load is low.
-func (d *Draft) setFallback(s *scaledObjectSpec) {
-	f, out := s.Fallback, &d.AutoScaler.Spec
-	if f == nil {
-		return
-	}
-	if len(d.Profiles) == 0 {
-		d.note(Remark, "fallback is left out, because the draft has no metric that KEDA would apply it to.")
-		return
-	}
-	switch behavior := cmp.Or(f.Behavior, "static"); behavior {
-	case "currentReplicasIfHigher":
-	case "static":
-		d.note(NeedsReview, "With fallback.behavior static, KEDA also lowers the count to fallback.replicas when a trigger fails. An AutoScaler only raises it.")
-	case "currentReplicas":
-		d.note(Remark, "fallback.behavior currentReplicas needs no setting: an AutoScaler keeps the count while its metrics fail.")
-		return
-	default:
-		d.note(NeedsReview, "fallback with behavior %s is not translated: an AutoScaler keeps the count while its metrics fail.", behavior)
-		return
-	}
-	if f.Replicas < 1 {
-		d.note(Remark, "fallback is left out, because %d replicas would never raise the count.", f.Replicas)
-		return
-	}
-	// KEDA counts the failures of its own polls and of the requests of its HPA.
-	seconds := int64(f.FailureThreshold) * int64(min(ptr.Deref(s.PollingInterval, kedaPollingSeconds), syncSeconds))
-	out.Fallback = &v1alpha1.Fallback{FloorReplicas: min(f.Replicas, out.MaxReplicas), AfterSeconds: int32(min(max(seconds, 15), 86400))}
-	if d.sources > 1 {
-		d.note(NeedsReview, "KEDA applies its fallback when one trigger fails. An AutoScaler applies it when all metrics fail, and until then only stops scaling down.")
 	}
 }

@@ -1,6 +1,7 @@
 package convert_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -9,6 +10,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/convert"
+	"example.com/platform/autoscale-operator/scaling/prometheus"
 )
 
 // keda returns a ScaledObject that does not scale to zero.
@@ -38,7 +40,7 @@ func TestResourceTriggers(t *testing.T) {
 - {name: cpu, type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization: 60}}}
 - {name: heap, type: ContainerResource, containerResource: {name: memory, container: app, target: {type: AverageValue, averageValue: 512Mi}}}`, a.Spec.Metrics)
 	assert.Equal(t, []int32{2, 100}, []int32{a.Spec.MinReplicas, a.Spec.MaxReplicas})
-	assert.NotContains(t, advice, reviewHeading)
+	assertReview(t, advice)
 }
 
 func TestPrometheusTrigger(t *testing.T) {
@@ -49,7 +51,7 @@ func TestPrometheusTrigger(t *testing.T) {
   allowedNamespaces: [production], onEmpty: Zero, timeoutSeconds: 2, maxRangeSeconds: 691200}`, profiles[0].Spec)
 		assertYAML(t, "[{name: rps, type: Prometheus, metricProfileRef: "+profiles[0].Name+", targetPerReplica: '100'}]", a.Spec.Metrics)
 		assert.Contains(t, advice, `endpoint "main" for the serverAddress http://prometheus:9090`)
-		assert.NotContains(t, advice, reviewHeading)
+		assertReview(t, advice)
 	})
 	t.Run("does not read an empty result as 0 unless the trigger says so", func(t *testing.T) {
 		_, profiles, advice := drafted(t, keda(prometheusTrigger("a", "a", ""), prometheusTrigger("b", "b", "ignoreNullValues: 'False'")))
@@ -139,22 +141,53 @@ func TestPauses(t *testing.T) {
 }
 
 func TestFallback(t *testing.T) {
-	const floor = "{floorReplicas: 6, afterSeconds: 60}"
+	const floor, lowers = "{floorReplicas: 6, afterSeconds: 15}", "KEDA also lowers the count"
 	for behavior, tc := range map[string]struct {
-		want    string
-		differs bool
+		want   string
+		review []string
 	}{
-		"":                        {floor, true},
-		"static":                  {floor, true},
-		"currentReplicasIfHigher": {floor, false},
-		"currentReplicas":         {"null", false},
-		"currentReplicasIfLower":  {"null", true},
+		"":                        {floor, []string{lowers}},
+		"static":                  {floor, []string{lowers}},
+		"currentReplicasIfHigher": {floor, nil},
+		"currentReplicas":         {"null", nil},
+		"currentReplicasIfLower":  {"null", []string{"is not translated"}},
 	} {
 		t.Run("behavior "+behavior, func(t *testing.T) {
-			a, _, advice := drafted(t, keda(prometheusTrigger("a", "a or vector(0)", ""))+"  fallback: {failureThreshold: 4, replicas: 6, behavior: '"+behavior+"'}\n")
+			a, _, advice := drafted(t, keda(prometheusTrigger("a", "a or vector(0)", ""))+"  fallback: {failureThreshold: 5, replicas: 6, behavior: '"+behavior+"'}\n")
 
 			assertYAML(t, tc.want, a.Spec.Fallback)
-			assert.Equal(t, tc.differs, strings.Contains(advice, reviewHeading))
+			assertReview(t, advice, tc.review...)
+		})
+	}
+	const kafkaTrigger = "type: kafka, metadata: {consumerGroup: g}"
+	raising := func(threshold int) string {
+		return fmt.Sprintf("  fallback: {failureThreshold: %d, replicas: 6, behavior: currentReplicasIfHigher}\n", threshold)
+	}
+	t.Run("counts the age of the last valid sample toward its delay", func(t *testing.T) {
+		for threshold, want := range map[int][]int32{0: {15, 15}, 3: {25, 15}, 7: {0, 20}, 29: {0, 240}} {
+			a, _, _ := drafted(t, keda(kafkaTrigger)+raising(threshold))
+			assert.Equal(t, want, []int32{a.Spec.Metrics[0].MaxAgeSeconds, a.Spec.Fallback.AfterSeconds}, "after %d failures", threshold)
+		}
+	})
+	t.Run("says so if KEDA is sooner", func(t *testing.T) {
+		_, _, advice := drafted(t, keda(kafkaTrigger)+raising(3))
+		assertReview(t, advice, "KEDA falls back about 40 s .* can take 60 s")
+	})
+	const overQueue = "  advanced: {scalingModifiers: {target: '%s', formula: jobs * 2}}\n"
+	for name, tc := range map[string]struct {
+		manifest string
+		review   []string
+	}{
+		"an empty query":      {keda(prometheusTrigger("a", "a", "")), []string{"empty result of trigger a", "fallback while a query is empty"}},
+		"an empty formula":    {keda(prometheusTrigger("jobs", "a", "")) + fmt.Sprintf(overQueue, "4"), []string{emptyFormula, "fallback while a query is empty"}},
+		"Redis":               {keda(redisTrigger), []string{redisOutage}},
+		"a whole target":      {keda("name: jobs, "+kafkaTrigger) + fmt.Sprintf(overQueue, "4"), nil},
+		"a fractional target": {keda("name: jobs, "+kafkaTrigger) + fmt.Sprintf(overQueue, "4.5"), []string{"KEDA ignores the fallback"}},
+		"paused scale-ups":    {withMetadata(keda(kafkaTrigger), "{name: web, annotations: {"+pausedScaleOutAnnotation+": 'true'}}"), []string{"in one step"}},
+	} {
+		t.Run("names what differs for "+name, func(t *testing.T) {
+			_, _, advice := drafted(t, tc.manifest+raising(5))
+			assertReview(t, advice, tc.review...)
 		})
 	}
 	t.Run("does not apply to CPU", func(t *testing.T) {
@@ -225,12 +258,32 @@ func TestScalingModifiers(t *testing.T) {
 
 		require.Len(t, profiles, 1)
 		assert.Equal(t, "4", a.Spec.Metrics[0].TargetPerReplica)
-		assert.Contains(t, advice, "Trigger c is left out")
-		assertReview(t, advice, emptyFormula)
+		assertReview(t, advice, emptyFormula, "Trigger c is left out")
+	})
+	t.Run("checks that a term is one series, unless that is evident", func(t *testing.T) {
+		for query, isChecked := range map[string]bool{
+			"sum(x) / max(y) or vector(0)": false, "x": true, "sum by (a) (x)": true, "sum(x) without (a)": true, "sum(x) or y": true,
+		} {
+			_, profiles, _ := drafted(t, keda(prometheusTrigger("a", query, ""))+"  advanced: {scalingModifiers: {target: '4', formula: a * 2}}\n")
+			assert.Equal(t, isChecked, strings.Contains(profiles[0].Spec.Query, "unless on () count"), query)
+		}
+	})
+	t.Run("says so if the query has no room for that check", func(t *testing.T) {
+		long := strings.Repeat("x", prometheus.MaxTemplateBytes/2)
+		_, _, advice := drafted(t, keda(prometheusTrigger("a", long, "ignoreNullValues: 'true'"))+"  advanced: {scalingModifiers: {target: '4', formula: a * 2}}\n")
+		assertReview(t, advice, "returns several series")
+	})
+	t.Run("says what a queue that cannot be read does", func(t *testing.T) {
+		_, _, advice := drafted(t, keda("name: a, "+redisTrigger, "name: b, "+redisTrigger)+"  advanced: {scalingModifiers: {target: '4', formula: a + b}}\n")
+		assertReview(t, advice, "can still scale the draft up", redisOutage)
+	})
+	t.Run("says what a negative result does", func(t *testing.T) {
+		_, _, advice := drafted(t, withFormula("a + b - c"))
+		assertReview(t, advice, emptyFormula, negativeFormula)
 	})
 	t.Run("says what a division by 0 does", func(t *testing.T) {
 		_, _, advice := drafted(t, withFormula("1 / b"))
-		assertReview(t, advice, "divides by a trigger")
+		assertReview(t, advice, "divides by a trigger", "Trigger a is left out", "Trigger c is left out")
 	})
 	for formula, want := range map[string]string{
 		"a + d": `"d" has no translation`, "median([a, b])": `"median" has no translation`, "a in 1..2 ? 1 : 0": `"in" has no translation`,

@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -26,9 +27,19 @@ func reviewNotes(report string) []string {
 	return strings.Split(section, "\n  - ")[1:]
 }
 
+// The notes that every draft of its kind has. TestGeneralNotes checks them, and assertReview passes over them.
+const (
+	staysStopped    = "KEDA starts a workload again that someone has scaled to 0"
+	initialCooldown = "A new AutoScaler waits for its cooldown"
+	negativeValue   = "If an adapter reports a negative value"
+	lastValue       = "goes on with its last value"
+)
+
+var generalNote = regexp.MustCompile(staysStopped + "|" + initialCooldown + "|" + negativeValue + "|" + lastValue)
+
 func assertReview(t *testing.T, report string, patterns ...string) {
 	t.Helper()
-	notes := reviewNotes(report)
+	notes := slices.DeleteFunc(reviewNotes(report), generalNote.MatchString)
 	require.Len(t, notes, len(patterns), report)
 	for _, pattern := range patterns {
 		assert.Regexp(t, pattern, strings.Join(notes, "\n"))
@@ -45,9 +56,11 @@ func minimumAt(t *testing.T, a *v1alpha1.AutoScaler, at string) int32 {
 }
 
 const (
-	wakesOnFailure = "wakes it when a metric fails"
-	emptyFormula   = "KEDA counts an empty result as 0. The formula does so while one of its triggers has data"
-	stillStops     = "kubectl scale --replicas=0"
+	wakesOnFailure  = "wakes it when a metric fails"
+	emptyFormula    = "KEDA counts an empty result as 0. The formula does so while one of its triggers has data"
+	negativeFormula = "If the formula is negative"
+	redisOutage     = "While Redis is unreachable"
+	stillStops      = "kubectl scale --replicas=0"
 )
 
 // Each of these files once had a draft that behaved differently without saying so. What their queries return is in
@@ -120,6 +133,27 @@ func TestMeaning(t *testing.T) {
 			for _, note := range reviewNotes(report) {
 				assert.Contains(t, comments, note, "the note reaches a pull request")
 			}
+		})
+	}
+}
+
+func TestGeneralNotes(t *testing.T) {
+	const pods = "  metrics: [{type: Pods, pods: {metric: {name: rps}, target: {type: AverageValue, averageValue: 5}}}]\n"
+	for name, tc := range map[string]struct {
+		manifest string
+		want     []string
+	}{
+		"an HPA on CPU has none":                        {hpaHead, nil},
+		"an HPA with a Pods metric":                     {hpaHead + pods, []string{negativeValue}},
+		"an HPA with an External metric":                {metric("{type: Value, value: 1}"), []string{negativeValue, lastValue}},
+		"a ScaledObject with a minimum":                 {keda(cpuOnly), []string{staysStopped}},
+		"a ScaledObject that scales to zero":            {kedaToZero("", redisTrigger), []string{initialCooldown}},
+		"an initial cooldown that is longer":            {kedaToZero("initialCooldownPeriod: 301", redisTrigger), []string{initialCooldown}},
+		"an initial cooldown that is the same has none": {kedaToZero("initialCooldownPeriod: 300", redisTrigger), nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, _, report := drafted(t, tc.manifest)
+			assert.Equal(t, tc.want, generalNote.FindAllString(strings.Join(reviewNotes(report), "\n"), -1))
 		})
 	}
 }

@@ -80,6 +80,7 @@ func TestDraftedQueries(t *testing.T) {
 		"empty terms are 0 if the triggers say so":  {strings.ReplaceAll(over("a + b + 1", "missing", "missing", ""), "'100', ", "'100', "+ignores), "1"},
 		"a term that must not be empty is required": {over("b > 0 ? b : a", "missing", "three", strict), noData},
 		"it must not be NaN either":                 {over("a + b", nan, "three", strict), noData},
+		"a term with several series has no data":    {over("a + b", `{job=~"a|b"}`, "three", ""), noData},
 		"a term that is NaN is 0":                   {over("a + b", nan, "three", ""), "3"},
 		"a negative term is 0":                      {over("a + b", "negative", "three", ""), "3"},
 		"a negative formula is 0":                   {of8And3("b - a"), "0"},

@@ -35,8 +35,10 @@ func (d *Draft) followValues(q *triggerQuery) {
 		q.profile.OnEmpty = v1alpha1.EmptyZero
 	case q.empty == emptyFails, neverEmpty.MatchString(original):
 	case d.scalesToZero():
+		d.failsWhenEmpty = true
 		d.note(NeedsReview, "By default KEDA treats an empty result of trigger %s as 0, while an AutoScaler keeps the workload awake. If the query is empty whenever there is no work, set onEmpty: Zero in its MetricProfile, or it never scales to zero.", id)
 	default:
+		d.failsWhenEmpty = true
 		d.note(NeedsReview, "By default KEDA treats an empty result of trigger %s as 0, while an AutoScaler does not scale down on it. If the query is empty whenever the service is idle, set onEmpty: Zero in its MetricProfile.", id)
 	}
 	if isPlainRate(original) {
@@ -67,10 +69,19 @@ func enclose(query string) string {
 var (
 	neverEmpty = regexp.MustCompile(`^[^#]*\s(?i:or)\s+(on\s*\(\s*\)\s*)?vector\(\s*\d+\s*\)\s*$`)
 
+	startsWithAggregation = regexp.MustCompile(`^[\s(]*(?:sum|avg|max|min|count)\s*\(`)
+	keepsLabels           = regexp.MustCompile(`\b(?i:by|without|group_right|or)\b`)
+	orConstant            = regexp.MustCompile(`\b(?i:or)\s+(on\s*\(\s*\)\s*)?vector\(`)
+
 	labelsAndStrings = regexp.MustCompile(`\{(?:` + promQLString + `|[^{}"'` + "`" + `])*\}|\b(?:by|without)\s*\([\w\s,]*\)`)
 	rateOfCounter    = regexp.MustCompile(`\b(?:rate|irate|increase)\(\s*[\w:]*\s*\[\w+\]\s*\)`)
 	sumsAndProducts  = regexp.MustCompile(`^(?:sum|avg|max|min|or|vector|[\d.+*()\s])*$`)
 )
+
+// isOneSeries reports whether a query evidently has at most one series, because it aggregates over all labels.
+func isOneSeries(query string) bool {
+	return startsWithAggregation.MatchString(query) && !keepsLabels.MatchString(orConstant.ReplaceAllString(query, ""))
+}
 
 // isPlainRate reports whether a query only adds up or multiplies the rates of counters, as most do. It is then
 // never negative or NaN, and can stay as its author wrote it.

@@ -87,11 +87,6 @@ func (d *Draft) setKEDAZero(s *scaledObjectSpec) {
 	}
 	out.MinReplicas = 0
 
-	if initial := ptr.Deref(s.InitialCooldownPeriod, 0); initial > cooldown {
-		d.note(NeedsReview, "initialCooldownPeriod is not translated. A new AutoScaler waits for its cooldown of %d s before it scales to zero, instead of %d s.", cooldown, initial)
-	} else if s.InitialCooldownPeriod != nil {
-		d.note(Remark, "initialCooldownPeriod is not needed, because a new AutoScaler waits for its whole cooldown before it scales to zero.")
-	}
 	if polling := s.PollingInterval; polling != nil && *polling < out.PollIntervalSeconds {
 		out.PollIntervalSeconds = max(*polling, minPollSeconds)
 		d.note(Remark, "pollingInterval has become pollIntervalSeconds: %d, which decides how soon an idle workload wakes. The minimum is %d.", out.PollIntervalSeconds, minPollSeconds)
@@ -104,7 +99,12 @@ func (d *Draft) setKEDAZero(s *scaledObjectSpec) {
 // noteKEDAZeroDifferences compares the finished draft with KEDA, which moves to and from 0 without its HPA. It must
 // be called before the pause annotations change the behavior.
 func (d *Draft) noteKEDAZeroDifferences(s *scaledObjectSpec) {
-	if !d.scalesToZero() || d.awakeBecause != "" {
+	if !d.scalesToZero() {
+		d.note(NeedsReview, "KEDA starts a workload again that someone has scaled to 0. The draft leaves it stopped after kubectl scale --replicas=0 or a deploy with replicas: 0, so remove that field from its manifest.")
+		return
+	}
+	d.noteInitialCooldown(s)
+	if d.awakeBecause != "" {
 		return
 	}
 	d.noteWakeOnFailure()
@@ -116,7 +116,16 @@ func (d *Draft) noteKEDAZeroDifferences(s *scaledObjectSpec) {
 		}
 	}
 	if slices.ContainsFunc(s.Triggers, func(t *trigger) bool { return t.Type == "cpu" }) {
-		d.note(NeedsReview, "Unlike KEDA, an AutoScaler does not scale to zero while cpu asks for more than the minimum of an active workload.")
+		d.note(NeedsReview, "Unlike KEDA, an AutoScaler does not scale to zero while cpu asks for more than the minimum of an active workload, or has no data.")
+	}
+}
+
+func (d *Draft) noteInitialCooldown(s *scaledObjectSpec) {
+	initial, cooldown := ptr.Deref(s.InitialCooldownPeriod, 0), *d.AutoScaler.Spec.ScaleToZero.CooldownSeconds
+	if initial != cooldown && d.awakeBecause == "" {
+		d.note(NeedsReview, "A new AutoScaler waits for its cooldown of %d s before it scales to zero. A new ScaledObject that finds no work waits %d s (initialCooldownPeriod).", cooldown, initial)
+	} else if s.InitialCooldownPeriod != nil {
+		d.note(Remark, "initialCooldownPeriod is not needed, because a new AutoScaler waits for its whole cooldown before it scales to zero.")
 	}
 }
 
