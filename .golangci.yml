@@ -10,6 +10,7 @@ run:
     - release
     - upgrade
     - lifecycle
+    - keda
 
 formatters:
   enable:

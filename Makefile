@@ -257,6 +257,11 @@ test-upgrade: ## Install each released commit with Helm, upgrade it to the check
 test-twin: ## Run every case of pods under Kubernetes' HPA and under the operator, side by side.
 	@TWIN=all $(GO) test -tags=integration -timeout=30m -count=1 -v ./test/twin
 
+.PHONY: test-keda
+test-keda: ## Run drafts of handover alongside the real KEDA and prometheus-adapter (needs redis-server and prometheus-redis-exporter).
+	@$(CLUSTER) build --tools=etcd,kube-apiserver,controllers,prometheus,keda-operator,keda-metrics-server,prometheus-adapter >/dev/null
+	@$(GO_TEST) -tags=$(BUILD_TAGS),keda -timeout=30m -count=1 -parallel=2 -v ./test/keda
+
 .PHONY: test-advice
 test-advice: ## Apply the advice of recommend to a simulated fleet, and check what happens to each service. SERVICES=216, SEED=2026.
 	@ADVICE_WORKLOADS=$(SERVICES) ADVICE_SEED=$(SEED) $(GO) test -tags=integration -timeout=2h -count=1 -v ./test/advice

@@ -22,6 +22,12 @@ files() {
 	done
 }
 
+# Only make test-keda builds these two, and it fails if their go.mod lacks anything. Tidying them would
+# download hundreds of modules, and they need their own versions of some libraries.
+modules() {
+	files 'go.mod' '*/go.mod' ':(exclude)test/tools/keda' ':(exclude)test/tools/adapter'
+}
+
 verify_generated() {
 	echo "verify: generated files"
 	mkdir "$scratch/now" "$scratch/anew"
@@ -52,7 +58,7 @@ verify_modules() {
 			head -n 40 "$scratch/tidy.log" >&2
 			fail "$module/go.mod or go.sum is not tidy; run go mod tidy there"
 		fi
-	done < <(files 'go.mod' '*/go.mod')
+	done < <(modules)
 }
 
 # Go compiles a package once for all modules that have the same versions.
@@ -61,11 +67,11 @@ verify_versions() {
 	local difference
 	while IFS= read -r difference; do
 		fail "$difference"
-	done < <(awk '
+	done < <(modules | sort --zero-terminated | xargs --null awk '
 		$2 !~ /^v[0-9]/ || $2 ~ /incompatible$/ { next }
 		FILENAME == "go.mod" { version[$1] = $2; next }
 		$1 in version && $2 != version[$1] { print FILENAME " has " $1 " " $2 ", go.mod has " version[$1] }
-	' go.mod hack/*/go.mod test/tools/*/go.mod)
+	')
 }
 
 verify_formatting() {

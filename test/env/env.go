@@ -60,6 +60,7 @@ type settings struct {
 	oldest      bool
 	metricsAPIs bool
 	noAudit     bool
+	frontProxy  bool
 	nodes       int
 	readyDelay  time.Duration
 	root        string
@@ -86,6 +87,9 @@ func TargetKinds() Option { return func(s *settings) { s.targetKinds = true } }
 
 // MetricsAPIs lets the operator's account read the custom and the external metrics API.
 func MetricsAPIs() Option { return func(s *settings) { s.metricsAPIs = true } }
+
+// FrontProxy lets real extension API servers, such as metrics adapters, run behind the API server.
+func FrontProxy() Option { return func(s *settings) { s.frontProxy = true } }
 
 // NoAuditLog makes requests cheaper, for a test that calls neither Env.Requests nor Env.Writes.
 func NoAuditLog() Option { return func(s *settings) { s.noAudit = true } }
@@ -198,7 +202,7 @@ func start(ctx context.Context, s settings) (*Env, error) {
 	if err != nil {
 		return nil, err
 	}
-	options := cluster.Options{Controllers: s.controllers, AuditLog: !s.noAudit, Progress: os.Stderr}
+	options := cluster.Options{Controllers: s.controllers, FrontProxy: s.frontProxy, AuditLog: !s.noAudit, Progress: os.Stderr}
 	if s.oldest {
 		options.Emulate = chart.OldestKubernetes
 	}

@@ -41,6 +41,9 @@ const (
 	Promtool              Tool = "promtool"
 	Helm3                 Tool = "helm3"
 	Helm4                 Tool = "helm4"
+	KEDAOperator          Tool = "keda-operator"
+	KEDAMetricsServer     Tool = "keda-metrics-server"
+	PrometheusAdapter     Tool = "prometheus-adapter"
 )
 
 // AssetsEnv names the environment variable for a folder with the programs of assets, as
@@ -90,6 +93,9 @@ var recipes = map[Tool]recipe{
 	Promtool:              {"prometheus", "github.com/prometheus/prometheus", "github.com/prometheus/prometheus/cmd/promtool", prometheusFlags(""), 1},
 	Helm3:                 {"helm3", "helm.sh/helm/v3", "helm.sh/helm/v3/cmd/helm", helmFlags("v3"), 2},
 	Helm4:                 {"helm4", "helm.sh/helm/v4", "helm.sh/helm/v4/cmd/helm", helmFlags("v4"), 2},
+	KEDAOperator:          {"keda", "github.com/kedacore/keda/v2", "github.com/kedacore/keda/v2/cmd/operator", kedaFlags, 10},
+	KEDAMetricsServer:     {"keda", "github.com/kedacore/keda/v2", "github.com/kedacore/keda/v2/cmd/adapter", kedaFlags, 1},
+	PrometheusAdapter:     {"adapter", "sigs.k8s.io/prometheus-adapter", "sigs.k8s.io/prometheus-adapter/cmd/adapter", unoptimized("k8s.io"), 5},
 }
 
 // kubernetesFlags stamp the version: without it discovery answers
@@ -122,6 +128,21 @@ func helmFlags(major string) func(string) []string {
 		return []string{"-ldflags=-s -w -X helm.sh/helm/" + major + "/internal/version.version=" + version}
 	}
 }
+
+// unoptimized compiles the packages below the prefixes faster, and makes them slower.
+func unoptimized(prefixes ...string) func(string) []string {
+	return func(version string) []string {
+		flags := strippedFlags(version)
+		for _, prefix := range prefixes {
+			flags = append(flags, "-gcflags="+prefix+"/...=-N -l -dwarf=false")
+		}
+		return flags
+	}
+}
+
+// kedaFlags do not optimize the largest client libraries, whose triggers no test uses.
+var kedaFlags = unoptimized("github.com/elastic", "github.com/DataDog", "github.com/newrelic", "github.com/opensearch-project",
+	"github.com/google/go-github", "go.temporal.io", "go.mongodb.org")
 
 // Set is a set of programs.
 type Set map[Tool]string

@@ -58,6 +58,9 @@ type Options struct {
 	// Emulate is an earlier minor version, such as 1.34, whose features and API versions the API
 	// server has. It can be three versions back.
 	Emulate string
+	// FrontProxy gives the API server the client certificate without which real extension API servers, such as
+	// metrics adapters, do not start. Kubelet implies it.
+	FrontProxy bool
 	// AuditLog makes the API server record all requests; see Cluster.AuditLogPath.
 	AuditLog bool
 	// Progress receives a line per component, and the progress of a build; nil
@@ -85,6 +88,8 @@ func (o Options) Tools() []binaries.Tool {
 	}
 	return tools
 }
+
+func (o Options) hasFrontProxy() bool { return o.FrontProxy || o.Kubelet != nil }
 
 // Cluster is a running cluster.
 type Cluster struct {
@@ -224,7 +229,7 @@ func wipe(dir string) error {
 }
 
 func (c *Cluster) start(ctx context.Context, options Options) error {
-	creds, err := newCredentials(options.Dir, options.Kubelet)
+	creds, err := newCredentials(options)
 	if err != nil {
 		return err
 	}

@@ -121,7 +121,7 @@ func kubeletOptions() *Kubelet {
 
 func TestCredentialsOfAControlPlaneWithAKubelet(t *testing.T) {
 	dir := t.TempDir()
-	c, err := newCredentials(dir, kubeletOptions())
+	c, err := newCredentials(Options{Dir: dir, Kubelet: kubeletOptions()})
 	require.NoError(t, err)
 
 	t.Run("know the node and its proxy", func(t *testing.T) {
@@ -153,7 +153,7 @@ func TestCredentialsOfAControlPlaneWithAKubelet(t *testing.T) {
 
 func TestCredentials(t *testing.T) {
 	dir := t.TempDir()
-	c, err := newCredentials(dir, nil)
+	c, err := newCredentials(Options{Dir: dir})
 	require.NoError(t, err)
 
 	t.Run("know an administrator and the components by their tokens", func(t *testing.T) {

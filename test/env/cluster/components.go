@@ -78,6 +78,9 @@ func (s *starter) apiServer() (process.Spec, error) {
 		"--disable-admission-plugins=" + strings.Join(s.disabledPlugins(), ","),
 	}
 	args = append(args, s.apiServerFlags()...)
+	if s.options.hasFrontProxy() {
+		args = append(args, s.frontProxyFlags()...)
+	}
 	if s.options.Emulate != "" {
 		args = append(args, "--emulated-version="+s.options.Emulate)
 	}

@@ -35,19 +35,21 @@ type credentials struct {
 	kubelet, proxy user
 }
 
-func newCredentials(dir string, kubelet *Kubelet) (*credentials, error) {
+func newCredentials(options Options) (*credentials, error) {
 	c := &credentials{
-		dir:               dir,
+		dir:               options.Dir,
 		serving:           []net.IP{net.ParseIP(loopback)},
 		admin:             newUser("admin", "system:masters"),
 		controllerManager: newUser("system:kube-controller-manager", ""),
 		scheduler:         newUser("system:kube-scheduler", ""),
 	}
 	writes := []func() error{c.writeTokens, c.writeServingCertificate, c.writeServiceAccountKey}
-	if kubelet != nil {
+	if kubelet := options.Kubelet; kubelet != nil {
 		c.serving = kubelet.addresses()
 		c.kubelet = newUser("system:node:"+kubelet.Node, "system:nodes")
 		c.proxy = newUser("system:kube-proxy", "")
+	}
+	if options.hasFrontProxy() {
 		writes = append(writes, c.writeKubeletClient)
 	}
 	for _, write := range writes {

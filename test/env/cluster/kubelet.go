@@ -87,7 +87,12 @@ func (s *starter) apiServerFlags() []string {
 		"--kubelet-preferred-address-types=InternalIP",
 		"--kubelet-client-certificate=" + s.credentials.path(kubeletClientName+".crt"),
 		"--kubelet-client-key=" + s.credentials.path(kubeletClientName+".key"),
-		// The same certificate identifies the API server to metrics-server.
+	}
+}
+
+// frontProxyFlags identify the API server to extension API servers, by the same certificate as to a kubelet.
+func (s *starter) frontProxyFlags() []string {
+	return []string{
 		"--proxy-client-cert-file=" + s.credentials.path(kubeletClientName+".crt"),
 		"--proxy-client-key-file=" + s.credentials.path(kubeletClientName+".key"),
 		"--requestheader-client-ca-file=" + s.credentials.path(kubeletClientName+".crt"),
