@@ -43,7 +43,7 @@ const (
 	// batchTimeout ends a batch whose steady clock stands still, because the operator does not start.
 	batchTimeout = 25 * time.Minute
 	// installers is the number of services that are installed at a time.
-	installers = 4
+	installers = 12
 )
 
 // testCluster is a control plane that runs one batch of scripts.
@@ -53,6 +53,7 @@ type testCluster struct {
 	dir      string
 	client   client.Client
 	cache    cache.Cache
+	metrics  *metricsapi.Server
 	operator *operator
 	// services has the services by namespace. It does not change while they run.
 	services map[string]*service
@@ -62,6 +63,7 @@ type testCluster struct {
 	// started is when the scripts started, and paced is their time since then.
 	started       atomic.Pointer[time.Time]
 	paced, steady atomic.Int64
+	hasLeader     atomic.Bool
 	running       sync.WaitGroup
 }
 
@@ -129,6 +131,11 @@ func runBatch(t *testing.T, p programs, scripts []*script) []result {
 	var runs sync.WaitGroup
 	for i, p := range people {
 		runs.Go(func() { results[i] = p.run(ctx, p) })
+		for _, e := range p.events {
+			if e.what == jobRuns {
+				runs.Go(func() { assert.NoError(t, p.runJob(ctx, e)) })
+			}
+		}
 	}
 	runs.Wait()
 	t.Logf("%d scripts took %s, and the steady clock shows %s. %s",
@@ -161,9 +168,9 @@ func (c *testCluster) startControlPlane(ctx context.Context, t *testing.T) *clus
 	scaleToZero := crd.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"].Properties["scaleToZero"]
 	_, c.knowsManifestZero = scaleToZero.Properties["ignoreManifestZero"]
 
-	metrics, err := metricsapi.Start(ctx, config, c)
+	c.metrics, err = metricsapi.Start(ctx, config, c)
 	require.NoError(t, err)
-	t.Cleanup(metrics.Close)
+	t.Cleanup(c.metrics.Close)
 	c.watch(ctx, t, config)
 
 	clientset, err := kubernetes.NewForConfig(config)
@@ -256,7 +263,8 @@ func (c *testCluster) beat(ctx context.Context) {
 	if c.client.Patch(ctx, namespace, client.RawPatch(types.MergePatchType, patch)) != nil {
 		return
 	}
-	if c.operator.leads(ctx) {
+	c.hasLeader.Store(c.operator.leads(ctx))
+	if c.hasLeader.Load() {
 		c.steady.Add(int64(heartbeat))
 	}
 	if c.started.Load() != nil {
@@ -266,17 +274,15 @@ func (c *testCluster) beat(ctx context.Context) {
 
 func (c *testCluster) install(ctx context.Context, t *testing.T, people []*person) {
 	t.Helper()
-	for _, p := range people {
-		require.NoError(t, c.client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: p.namespace}}))
-		if p.kind == customKind || p.kind == opaqueKind {
-			c.running.Go(func() { p.runCustomController(ctx) })
-		}
-	}
 	var installs sync.WaitGroup
 	slots := make(chan struct{}, installers)
 	for _, p := range people {
+		if p.kind == customKind || p.kind == opaqueKind {
+			c.running.Go(func() { p.runCustomController(ctx) })
+		}
 		slots <- struct{}{}
 		installs.Go(func() {
+			assert.NoError(t, c.client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: p.namespace}}))
 			p.take(ctx, event{what: firstDeploy})
 			<-slots
 		})

@@ -8,6 +8,7 @@
 //	script_test.go, draw_test.go        what a script is, and how it is drawn
 //	person_test.go, release_test.go     what people do, and the manifests that they deploy
 //	pods_test.go, metrics_test.go       the simulated kubelets, applications and metrics
+//	job_test.go                         a Job that shares the workload's labels
 //	cluster_test.go, operator_test.go   the control plane, and the operator with its faults
 //	service_test.go, history_test.go    one run of a script, and its record
 //	judge_test.go, selfcheck_test.go    the rules, and tests of the test

@@ -10,23 +10,33 @@ import (
 )
 
 const (
-	// blockSize is the number of consecutive seeds that agree on the events that can affect every
-	// service, so that they can share a cluster.
-	blockSize = 100
+	// blockSize is the number of consecutive seeds that agree on the faults that can affect every service.
+	// Every other block has none, so that an operator that mishandles them cannot hide its other bugs.
+	blockSize = 250
 	// lastEvent is the latest time at which an event begins, and lastFault that at which a fault ends.
 	lastEvent = 68 * time.Second
 	lastFault = 75 * time.Second
+	// mostSteps and mostLoads limit what a script costs.
+	mostSteps, mostLoads = 5, 4
 )
 
 // dice draws the parts of a script.
 type dice struct {
 	*rand.Rand
 	setup *setup
-	// throttles is set in some blocks only, because an operator that mishandles it disturbs the whole batch.
-	throttles bool
+	// disturbed is set in the blocks in which the operator is killed and metrics are throttled.
+	disturbed bool
 }
 
 func oneOf[T any](d dice, choices ...T) T { return choices[d.IntN(len(choices))] }
+
+func someOf[T any](d dice, n int, choices []T) []T {
+	chosen := make([]T, n)
+	for i := range chosen {
+		chosen[i] = oneOf(d, choices...)
+	}
+	return chosen
+}
 
 func (d dice) chance(percent int) bool { return d.IntN(100) < percent }
 
@@ -34,34 +44,24 @@ func (d dice) seconds(low, high int) time.Duration {
 	return time.Duration(low+d.IntN(high-low+1)) * time.Second
 }
 
-// draw returns the script of a seed. Independent events would hardly ever meet, so a script consists of
-// episodes, in each of which something happens to a service that is in some situation.
+// draw returns the script of a seed. In a script that drew from all events, each would cut short the effect of
+// the last. So a script first draws a few kinds of steps and faults, and then repeats those (swarm testing).
 func draw(seed uint64) *script {
-	block := seed / blockSize
 	s := &script{seed: seed}
-	d := dice{Rand: rand.New(rand.NewPCG(seed, 0)), setup: &s.setup, throttles: block%3 == 1}
+	d := dice{Rand: rand.New(rand.NewPCG(seed, 0)), setup: &s.setup, disturbed: seed/blockSize%2 == 1}
 	d.drawSetup()
 
 	if s.scaler != autoScaler {
 		s.events = append(s.events, event{what: toAutoScaler})
 	}
-	drawn := slices.Concat(after(d.seconds(2, 8), d.episode()), after(d.seconds(25, 40), d.episode()))
-	for range d.IntN(3) {
-		drawn = append(drawn, after(d.seconds(2, 60), oneOf(d, d.loads, d.steps, d.podFaults, d.metricFaults, d.writeFaults)())...)
+	type mix struct{ steps, faults int }
+	kinds := oneOf(d, mix{0, 0}, mix{0, 1}, mix{0, 1}, mix{0, 1}, mix{0, 2}, mix{1, 1}, mix{2, 0}, mix{2, 0}, mix{3, 0}, mix{2, 1}, mix{3, 2})
+	s.events = slices.Concat(s.events, d.loads(), d.steps(someOf(d, kinds.steps, d.moves())))
+	for _, what := range someOf(d, kinds.faults, d.faults()) {
+		s.events = append(s.events, d.spells(what)...)
 	}
-	for _, e := range drawn {
-		e.at = min(e.at, lastEvent)
-		if !e.isStep() {
-			e.lasts = min(e.lasts, lastFault-e.at)
-		}
-		s.events = append(s.events, e)
-	}
-	if d.chance(60) {
-		s.events = append(s.events, event{what: loadChanges, at: lastFault, load: d.load()})
-	}
-	if block%2 == 1 {
-		shared := dice{Rand: rand.New(rand.NewPCG(block, 1))}
-		s.events = append(s.events, event{what: operatorKilled, at: shared.seconds(10, 50), lasts: shared.seconds(1, 15)})
+	if d.disturbed {
+		s.events = append(s.events, event{what: operatorKilled, at: 25 * time.Second, lasts: 5 * time.Second})
 	}
 	slices.SortStableFunc(s.events, func(a, b event) int { return cmp.Compare(a.at, b.at) })
 	for i := range s.events {
@@ -72,175 +72,206 @@ func draw(seed uint64) *script {
 
 func (d dice) drawSetup() {
 	s := d.setup
-	s.kind = oneOf(d, deployment, deployment, deployment, deployment, statefulSet, statefulSet, statefulSet, orderedStatefulSet, customKind, opaqueKind)
-	s.tool = oneOf(d, helmServerSide, helmThreeWay)
-	if d.chance(80) {
-		s.tool = serverSideApply // A call of Helm costs as much as the rest of a script.
+	s.kind = oneOf(d, deployment, deployment, deployment, statefulSet, statefulSet, orderedStatefulSet, customKind, opaqueKind)
+	s.tool = serverSideApply
+	if d.chance(12) { // A call of Helm costs half as much as the rest of a script.
+		s.tool = oneOf(d, helmServerSide, helmThreeWay)
 	}
 	d.drawMetrics()
-	if d.chance(25) {
-		s.schedule = schedule{effect: oneOf(d, floor, floor, floor, ceiling, freezeDown, freezeAll), period: ends}
-		if s.schedule.effect == floor || s.schedule.effect == ceiling {
-			s.schedule.replicas, s.schedule.period = oneOf[int32](d, 2, 3), oneOf(d, always, begins, ends, ends)
-		}
+	if len(s.metrics) == 0 || d.chance(15) {
+		d.drawSchedule()
 	}
-	s.minActive, s.startIdle, s.ignoresZero = oneOf[int32](d, 1, 1, 2), d.chance(40), d.chance(40)
+	s.minActive, s.startIdle, s.ignoresZero = oneOf[int32](d, 1, 1, 2), d.chance(50), d.chance(40)
 	s.bounds = d.bounds()
 	s.scaler = oneOf(d, autoScaler, autoScaler, autoScaler, autoScaler, hpa, noScaler)
 	if s.scaler == hpa && s.kind == opaqueKind {
 		s.scaler = noScaler // An HPA needs a selector.
 	}
 	s.replicas = oneOf(d, unset, unset, unset, 1, 3)
-	if s.scaler == autoScaler && s.bounds.low == 0 && (s.startIdle || s.ignoresZero) && d.chance(35) {
+	if s.scaler == autoScaler && s.bounds.low == 0 && (s.startIdle || s.ignoresZero) && d.chance(25) {
 		s.replicas = 0
 	}
-	s.established, s.load = d.chance(50), d.load()
+	s.established = d.chance(50)
 }
 
 func (d dice) drawMetrics() {
 	s := d.setup
-	queue := oneOf(d, externalQueue, objectQueue, prometheusQueue)
-	if s.kind == opaqueKind {
-		s.metrics = oneOf(d, []metric{queue}, []metric{latency}, []metric{latency, queue})
+	if d.chance(4) {
 		return
 	}
+	queue := oneOf(d, externalQueue, objectQueue, prometheusQueue)
 	traffic := oneOf(d, cpu, cpu, jobs, jobs, latency)
+	if s.kind == opaqueKind {
+		traffic = latency
+	}
 	s.metrics = oneOf(d, []metric{traffic}, []metric{queue}, []metric{traffic, queue}, []metric{traffic, queue})
-	if d.chance(30) {
+	if s.kind != opaqueKind && d.chance(25) {
 		s.metrics = append(s.metrics, memory)
+	}
+	s.jobsWindow = sampleInterval
+	if s.has(jobs) && d.chance(30) {
+		s.jobsWindow = longWindow
 	}
 }
 
+func (d dice) drawSchedule() {
+	s := &d.setup.schedule
+	s.effect, s.period = floor, ends
+	if len(d.setup.metrics) > 0 {
+		s.effect = oneOf(d, floor, floor, floor, ceiling, freezeDown, freezeAll)
+	}
+	if s.effect == floor || s.effect == ceiling {
+		s.replicas, s.period = oneOf[int32](d, 2, 3), oneOf(d, always, begins, ends, ends)
+	}
+}
+
+// bounds often returns the lowest maximum that is valid.
 func (d dice) bounds() bounds {
-	b := bounds{low: oneOf[int32](d, 1, 1, 2), high: oneOf[int32](d, 1, 4, 8, 8, 8)}
-	if d.setup.canWake() && d.chance(75) {
+	b := bounds{low: oneOf[int32](d, 1, 1, 2), high: oneOf[int32](d, 1, 4, 8, 8)}
+	if d.setup.canWake() && d.chance(85) {
 		b.low = 0
 	}
 	b.high = max(b.high, b.low, d.setup.minActive)
 	return b
 }
 
-func (d dice) load() load {
-	if d.chance(30) {
-		return load{}
-	}
-	return d.work()
-}
-
-// work returns a load whose parts usually move together.
-func (d dice) work() load {
-	pods := oneOf[int32](d, 1, 2, 3, 4, 5)
-	if d.setup.hasQueue() && d.setup.has(cpu, jobs, latency) && d.chance(50) {
-		return oneOf(d, load{traffic: pods}, load{queue: pods})
-	}
-	return load{traffic: pods, queue: pods}
-}
-
-func after(delay time.Duration, events []event) []event {
-	for i := range events {
-		events[i].at += delay
-	}
-	return events
-}
-
-// episode puts the service into a situation, and lets something happen once that has taken effect.
-func (d dice) episode() []event {
-	type pair struct{ situation, then func() []event }
-	anything := oneOf(d, d.loads, d.steps, d.podFaults)
-	pairs := []pair{
-		{d.rush, anything}, {d.rush, d.steps},
-		{d.manualSteps, d.steps}, {d.stop, d.steps},
-		{d.podFaults, d.loads}, {d.podFaults, d.loads}, {d.podFaults, anything},
-		{d.metricFaults, anything}, {d.writeFaults, anything},
-	}
-	if d.setup.bounds.low == 0 {
-		pairs = append(pairs, pair{d.lull, d.steps}, pair{d.lull, d.handovers}, pair{d.lull, d.faultAndLoad}, pair{d.lull, d.faultAndLoad})
-	}
-	chosen := oneOf(d, pairs...)
-	return append(chosen.situation(), after(d.seconds(16, 24), chosen.then())...)
-}
-
-// perhapsThen adds the step with which people usually follow up.
-func (d dice) perhapsThen(percent int, first, next event) []event {
-	if !d.chance(percent) {
-		return []event{first}
-	}
-	next.at = d.seconds(3, 25)
-	return []event{first, next}
-}
-
-func (d dice) lull() []event { return []event{{what: loadChanges}} }
-
-func (d dice) rush() []event { return []event{{what: loadChanges, load: d.work()}} }
-
-func (d dice) stop() []event { return []event{{what: scaleByHand}} }
-
+// loads sets the first load, and returns its changes. The load moves among two or three levels, and stays at each
+// either for less than the scale-down window or for long enough that the count follows.
 func (d dice) loads() []event {
-	if d.chance(35) {
-		return []event{{what: loadBursts, load: d.work(), lasts: d.seconds(6, 12)}}
+	levels := []int32{oneOf[int32](d, 0, 1), oneOf[int32](d, 3, 4, 5)}
+	if d.setup.bounds.low == 0 && d.chance(70) {
+		levels[0] = 0
 	}
-	return []event{{what: loadChanges, load: d.load()}}
-}
-
-func (d dice) faultAndLoad() []event {
-	return append(oneOf(d, d.podFaults, d.podFaults, d.podFaults, d.metricFaults, d.writeFaults)(), after(d.seconds(0, 5), d.loads())...)
-}
-
-func (d dice) steps() []event { return oneOf(d, d.deploys, d.handovers, d.manualSteps, d.removals)() }
-
-func (d dice) deploys() []event {
-	return []event{oneOf(d,
-		event{what: deploy}, event{what: deploy}, event{what: rollBack},
-		event{what: deployReplicas, replicas: oneOf(d, unset, 0, 1, 3)},
-		event{what: deployBounds, bounds: d.bounds()},
-	)}
-}
-
-func (d dice) handovers() []event {
-	away := oneOf(d,
-		event{what: toHPA}, event{what: toDryRun}, event{what: rollBackToFirst}, event{what: rollBackToFirst},
-		event{what: toFixedCount, replicas: oneOf[int32](d, 1, 3)},
-	)
-	return d.perhapsThen(60, away, event{what: toAutoScaler})
-}
-
-func (d dice) manualSteps() []event {
-	replicas := oneOf(d, unset, 0, 0, 1, 5)
-	return oneOf(d,
-		d.perhapsThen(85, event{what: pause, replicas: replicas}, event{what: resume}),
-		[]event{{what: pause, replicas: replicas, lasts: d.seconds(15, 25)}},
-		d.perhapsThen(40, event{what: scaleByHand}, event{what: scaleByHand, replicas: 2}),
-		[]event{{what: scaleByHand, replicas: oneOf[int32](d, 0, 1, 3)}},
-	)
-}
-
-func (d dice) removals() []event {
-	return oneOf(d,
-		d.perhapsThen(60, event{what: deleteAutoScaler}, event{what: deploy}),
-		[]event{{what: replace}}, []event{{what: replace}}, []event{{what: rename}},
-	)
-}
-
-func (d dice) podFaults() []event {
-	what := oneOf(d, podsPending, podsPending, podsSlow, podsSlow, podsUnready, podsCrash, podsUnscraped)
-	if d.setup.has(jobs) && d.chance(40) {
-		what = podsBusy
+	if d.chance(30) {
+		levels = append(levels, 2)
 	}
-	pods := oneOf(d, slots{0, 0}, slots{0, 1}, slots{1, lastSlot}, slots{2, lastSlot}, slots{0, lastSlot})
+	other := func(level int32) int32 {
+		return oneOf(d, slices.DeleteFunc(slices.Clone(levels), func(l int32) bool { return l == level })...)
+	}
+	movesTogether := !d.setup.hasQueue() || !d.setup.has(cpu, jobs, latency) || d.chance(35)
+	next := func(l load) load {
+		switch {
+		case movesTogether:
+			level := other(l.queue)
+			return load{level, level}
+		case d.chance(35):
+			return load{other(l.traffic), l.queue}
+		}
+		return load{l.traffic, other(l.queue)}
+	}
+	d.setup.load = load{oneOf(d, levels...), oneOf(d, levels...)}
+	if movesTogether {
+		d.setup.load.traffic = d.setup.load.queue
+	}
+
+	var changes []event
+	current, bursty := d.setup.load, d.chance(40)
+	for at := d.seconds(5, 25); at <= lastEvent && len(changes) < mostLoads; {
+		current = next(current)
+		changes = append(changes, event{what: loadChanges, at: at, load: current})
+		if bursty && current.queue != levels[0] {
+			at += d.seconds(6, 9)
+		} else {
+			at += d.seconds(22, 36)
+		}
+	}
+	if d.chance(30) {
+		changes = append(changes, event{what: loadChanges, at: lastFault, load: next(current)})
+	}
+	return changes
+}
+
+// move returns a step, and perhaps the one with which people follow it up.
+type move func() []event
+
+func (d dice) moves() []move {
+	one := func(e event) []event { return []event{e} }
+	perhapsThen := func(percent int, first, next event) []event {
+		if d.chance(percent) {
+			return []event{first, next}
+		}
+		return one(first)
+	}
+	byHand := func() []event { return one(event{what: scaleByHand, replicas: oneOf[int32](d, 0, 0, 0, 1, 3)}) }
+	handOver := func() []event {
+		away := oneOf(d,
+			event{what: toHPA}, event{what: toDryRun}, event{what: rollBackToFirst},
+			event{what: toFixedCount, replicas: oneOf[int32](d, 1, 3)},
+		)
+		return perhapsThen(60, away, event{what: toAutoScaler})
+	}
+	return []move{
+		byHand, byHand, handOver, handOver,
+		func() []event {
+			return one(oneOf(d, event{what: deploy}, event{what: rollBack}, event{what: deployBounds, bounds: d.bounds()}))
+		},
+		func() []event { return one(event{what: deployReplicas, replicas: oneOf(d, unset, 0, 0, 0, 1, 3)}) },
+		func() []event {
+			return perhapsThen(85, event{what: pause, replicas: oneOf(d, unset, 0, 0, 1, 5)}, event{what: resume})
+		},
+		func() []event {
+			return one(event{what: pause, replicas: oneOf(d, unset, 0, 0, 0, 5), lasts: d.seconds(12, 20)})
+		},
+		func() []event { return perhapsThen(60, event{what: deleteAutoScaler}, event{what: deploy}) },
+		func() []event { return one(event{what: oneOf(d, replace, replace, rename)}) },
+	}
+}
+
+// steps goes through the moves again and again. A step comes before the operator can react to the last one, just
+// after that, or when the count has settled.
+func (d dice) steps(moves []move) []event {
+	var steps []event
+	at := d.seconds(5, 25)
+	for i := 0; len(moves) > 0 && len(steps) < mostSteps && at <= lastEvent; i++ {
+		for _, e := range moves[i%len(moves)]() {
+			e.at = min(at, lastEvent)
+			steps = append(steps, e)
+			at += oneOf(d, d.seconds(0, 2), d.seconds(5, 10), d.seconds(16, 24), d.seconds(16, 24))
+		}
+	}
+	return steps
+}
+
+// faults returns those that can affect the service, the likelier ones more than once.
+func (d dice) faults() []happening {
+	s := d.setup
+	kinds := slices.Concat(
+		slices.Repeat([]happening{podsPending, podsSlow, podsUnready}, 3),
+		[]happening{podsCrash, metricsFail, metricsHang, metricsLag, metricsStale}, writeFaults,
+	)
+	if s.has(cpu, jobs, memory) {
+		kinds = append(kinds, podsUnscraped)
+	}
+	// A custom resource's pods cannot always be told from a Job's.
+	if s.has(cpu, jobs) && s.kind != customKind {
+		kinds = append(kinds, jobRuns, jobRuns)
+	}
+	if s.has(jobs) {
+		kinds = append(kinds, slices.Repeat([]happening{podsBusy}, 6)...)
+	}
+	if d.disturbed {
+		kinds = append(kinds, metricsThrottle, metricsThrottle)
+	}
+	return kinds
+}
+
+// spells returns the times at which a fault is in effect: throughout the script, or once or twice.
+func (d dice) spells(what happening) []event {
+	e := event{what: what, lasts: lastFault}
+	isPodFault := slices.Contains(podFaults, what)
+	if isPodFault {
+		e.pods = oneOf(d, slots{0, 0}, slots{0, 1}, slots{1, lastSlot}, slots{2, lastSlot}, slots{0, lastSlot})
+	}
 	if what == podsSlow {
-		pods = slots{0, lastSlot}
+		e.pods = slots{0, lastSlot}
 	}
-	return []event{{what: what, pods: pods, lasts: d.seconds(25, 70)}}
-}
-
-func (d dice) metricFaults() []event {
-	what := oneOf(d, metricsFail, metricsHang, metricsLag, metricsStale)
-	if d.throttles && d.chance(30) {
-		what = metricsThrottle
+	if isPodFault && d.chance(60) || d.chance(10) {
+		return []event{e}
 	}
-	return []event{{what: what, lasts: d.seconds(10, 45)}}
-}
-
-func (d dice) writeFaults() []event {
-	return []event{{what: oneOf(d, writeFaults...), lasts: d.seconds(10, 45)}}
+	var spells []event
+	for e.at = d.seconds(2, 40); e.at <= lastEvent && len(spells) < 2; e.at += e.lasts + d.seconds(5, 30) {
+		e.lasts = min(d.seconds(10, 50), lastFault-e.at)
+		spells = append(spells, e)
+	}
+	return spells
 }

@@ -5,6 +5,7 @@ package lifecycle
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -32,12 +33,16 @@ type moment struct {
 	instant
 	load load
 	pods []pod
+	// jobPods are the running pods of Jobs with the workload's labels.
+	jobPods []pod
 	// count is the latest of the changes.
 	count int32
 	// scaler is what is in charge, with its bounds.
 	scaler scaler
 	bounds bounds
 	paused bool
+	// bound is set if an AutoScaler shows that it has taken over, and leaderless while no operator leads.
+	bound, leaderless bool
 	// scheduled is the effect of the schedule, if that is active.
 	scheduled effect
 	// faults are those in effect, and acting is set while a person is in the middle of a step.
@@ -129,6 +134,16 @@ func (h *history) zeroBefore(version int64) zero {
 	return meaning
 }
 
+// zeroAt returns the meaning of the 0 that the workload had at a moment, by the time at which that 0 ended.
+func (h *history) zeroAt(m *moment) zero {
+	for _, c := range h.changes {
+		if c.wall.After(m.wall) {
+			return h.zeroBefore(c.version)
+		}
+	}
+	return h.zeroBefore(math.MaxInt64)
+}
+
 // during returns the moments from one that is a steady duration before an instant up to the first one after it.
 func (h *history) during(length time.Duration, end instant) []moment {
 	first, last := 0, len(h.moments)-1
@@ -169,6 +184,9 @@ func (h *history) timeline(start time.Time) string {
 		text := fmt.Sprintf("    %d of %d pods Ready, %s, %s", m.ready(), len(m.pods), m.load, m.scaler)
 		if m.paused {
 			text += ", paused"
+		}
+		if m.leaderless {
+			text += ", no operator leads"
 		}
 		if m.scheduled != "" {
 			text += ", " + string(m.scheduled)

@@ -14,6 +14,7 @@ type rule string
 
 const (
 	ruleServed     rule = "the load is served"
+	ruleInTime     rule = "a shortage is answered in time"
 	ruleComesDown  rule = "an unneeded count comes down"
 	ruleStopHolds  rule = "a stop is never undone"
 	ruleKeepsPods  rule = "no write takes pods that the load needs"
@@ -27,11 +28,11 @@ const (
 	// settleWithin is the deadline for the right count after the script. The longest documented wait is
 	// 45 s, for a claim that was never confirmed.
 	settleWithin = 120 * time.Second
+	// answerWithin is the deadline for a scale-up that nothing hinders. The step limit can hold it back for 15 s.
+	answerWithin = 15*time.Second + 2*pollInterval
 	// settledFor is how long the count has to stay right. It outlasts a scale-down window and a poll.
 	settledFor = window + pollInterval + time.Second
-	// loadKnownAfter is the age at which the operator must know of a load, because it may not scale down
-	// on an older sample. podsKnownAfter is the same for the state of a pod, which it watches.
-	loadKnownAfter = maxAge + 2*pollInterval
+	// podsKnownAfter is the age at which the operator must know the state of a pod, which it watches.
 	podsKnownAfter = 2 * pollInterval
 )
 
@@ -48,6 +49,10 @@ type judge struct {
 	*setup
 	*history
 }
+
+// loadKnownAfter is the age at which the operator must know of a load, because it may not scale down on an
+// older sample.
+func (j judge) loadKnownAfter() time.Duration { return maxAge + j.jobsWindow + 2*pollInterval }
 
 // demand is the number of pods that a load needs according to the service's metrics. hasWork reports
 // whether that can be seen without a pod.
@@ -137,9 +142,9 @@ func (j judge) allows(m *moment, pods int32) *violation {
 	return &violation{ruleComesDown, fmt.Sprintf("%d pods are enough, but the count is %d", pods, m.count)}
 }
 
-// review returns the violations on the way: by the operator's writes, and by steps that were rejected.
+// review returns the violations on the way: by the operator's writes, by its delays, and by steps that were rejected.
 func (j judge) review() []violation {
-	var found []violation
+	found := j.delays()
 	for _, s := range j.steps {
 		if s.rejected != nil {
 			found = append(found, violation{ruleStepsWork, fmt.Sprintf("%s: %v", s.what, s.rejected)})
@@ -170,13 +175,52 @@ func (j judge) review() []violation {
 	return found
 }
 
+// delays returns the first shortage that the operator could see, and left alone for too long.
+func (j judge) delays() []violation {
+	deadline := answerWithin
+	if j.kind == opaqueKind {
+		deadline += opaqueWarmup
+	}
+	var since *moment
+	for i := range j.moments {
+		m := &j.moments[i]
+		needed := j.visibleNeed(m)
+		switch {
+		case needed <= m.count:
+			since = nil
+		case since == nil || since.count != m.count:
+			since = m
+		case m.steady-since.steady > deadline:
+			return []violation{{ruleInTime, fmt.Sprintf("the count stayed at %d for more than %s, where %d pods were needed", m.count, deadline, needed)}}
+		}
+	}
+	return nil
+}
+
+// visibleNeed is the count that the metrics and bounds prove to be needed, or 0 if the operator has a reason not to scale.
+func (j judge) visibleNeed(m *moment) int32 {
+	if m.scaler != autoScaler || !m.bound || m.paused || m.acting || m.scheduled == freezeAll || m.suffers(slices.Concat(metricFaults, writeFaults)...) {
+		return 0
+	}
+	visible := m.load
+	measured := countPods(m.pods, func(p pod) bool { return p.works && p.scraped })
+	if measured != m.count || len(m.pods) != int(m.count) || m.count == 0 && !j.has(latency) {
+		visible.traffic = 0
+	}
+	if m.count == 0 && !slices.Contains([]zero{idle, entrusted}, j.zeroAt(m)) {
+		return 0
+	}
+	demand, _ := j.demand(visible)
+	return min(max(demand, j.limits(m).low), j.limits(m).high)
+}
+
 // takesNeededPods gives the operator the benefit of every load, bound and state of the pods that it may
 // have believed in.
 func (j judge) takesNeededPods(c change) (needed, left int32, taken bool) {
 	if c.to >= c.from {
 		return 0, 0, false
 	}
-	recent := j.during(loadKnownAfter, c.instant)
+	recent := j.during(j.loadKnownAfter(), c.instant)
 	needed = math.MaxInt32
 	for _, m := range recent {
 		high := j.limits(&m).high
@@ -219,11 +263,11 @@ func (j judge) addsUnneededPods(c change, earlier []change) (enough int32, excee
 	if c.to <= c.from {
 		return 0, false
 	}
-	recent := j.during(loadKnownAfter+staleLag, c.instant)
+	recent := j.during(j.loadKnownAfter()+staleLag, c.instant)
 	if !slices.ContainsFunc(recent, func(m moment) bool { return m.suffers(metricsStale) }) {
-		recent = j.during(loadKnownAfter, c.instant)
+		recent = j.during(j.loadKnownAfter(), c.instant)
 	}
-	if c.from == 0 && j.nothingWakes(j.during(loadKnownAfter+maxAge, c.instant)) {
+	if c.from == 0 && j.nothingWakes(j.during(j.loadKnownAfter()+maxAge, c.instant)) {
 		return 0, true
 	}
 	if j.kind == opaqueKind && c.wall.Sub(earlier[len(earlier)-1].wall) >= opaqueWarmup-pollInterval {
@@ -252,7 +296,7 @@ func (j judge) nothingWakes(moments []moment) bool {
 	}
 	return !slices.ContainsFunc(moments, func(m moment) bool {
 		_, hasWork := j.demand(m.load)
-		return hasWork || m.scaler != autoScaler || m.paused || m.acting || m.scheduled != "" || m.bounds.low > 0 ||
+		return hasWork || m.leaderless || m.scaler != autoScaler || m.paused || m.acting || m.scheduled != "" || m.bounds.low > 0 ||
 			m.suffers(slices.Concat(metricFaults, writeFaults)...)
 	})
 }
@@ -269,6 +313,7 @@ func (j judge) endsWakeEarly(wake, c change) bool {
 	})
 	since := j.during(c.steady-woken.steady, c.instant)
 	return hadWork && !slices.ContainsFunc(since, func(m moment) bool {
-		return m.ready() > 0 || m.acting || slices.ContainsFunc(m.faults, func(f happening) bool { return f != podsSlow })
-	}) && slices.ContainsFunc(since, func(m moment) bool { return m.suffers(podsSlow) })
+		isStarting := m.working() == 0 && m.suffers(podsSlow, podsPending, podsUnready) && !m.suffers(podsCrash)
+		return !isStarting || m.acting || m.leaderless || m.suffers(slices.Concat(metricFaults, writeFaults)...)
+	})
 }

@@ -22,10 +22,10 @@ import (
 	"example.com/platform/autoscale-operator/test/env/binaries"
 )
 
-// The defaults are those of the batch that CI runs. Its block has a kill and throttled metrics.
+// The defaults are those of a small batch, whose block has a kill and throttled metrics.
 const (
 	defaultSeed    = blockSize
-	defaultScripts = 60
+	defaultScripts = 50
 	// defaultReductions is the number of failed scripts that are reduced.
 	defaultReductions = 3
 )

@@ -22,6 +22,8 @@ const (
 	// A lagging sample is still fresh enough for a scale-down, and a stale one is not.
 	freshLag = maxAge / 2
 	staleLag = 2 * maxAge
+	// longWindow is the span of a sample from an adapter that reports rates.
+	longWindow = 45 * time.Second
 )
 
 // These are percentages of the requests. All other metrics have the target 100.
@@ -38,11 +40,33 @@ func units(pods int32) float64 { return max(0, 100*float64(pods)-40) }
 // share is each working pod's part of the traffic.
 func (m *moment) share() float64 { return units(m.load.traffic) / float64(max(m.working(), 1)) }
 
+// shareOf gives the traffic to the pods that are unready with work first, until they are at the target.
 func (m *moment) shareOf(p pod) float64 {
-	if !p.works {
+	busy, ready := float64(m.working()-m.ready()), float64(m.ready())
+	taken := min(units(m.load.traffic), 100*busy)
+	switch {
+	case !p.works:
 		return 0
+	case m.share() >= 100:
+		return m.share()
+	case !p.ready:
+		return taken / busy
 	}
-	return m.share()
+	return (units(m.load.traffic) - taken) / ready
+}
+
+// scrape yields the name and the share of each pod that has the workload's labels and a sample.
+func (m *moment) scrape(yield func(string, float64) bool) {
+	for _, p := range m.pods {
+		if p.scraped && !yield(p.name, m.shareOf(p)) {
+			return
+		}
+	}
+	for _, p := range m.jobPods {
+		if !yield(p.name, jobShare) {
+			return
+		}
+	}
 }
 
 func quantity(value float64) resource.Quantity {
@@ -73,17 +97,15 @@ func (c *testCluster) sample(namespace string) (sample moment) {
 func (c *testCluster) PodMetrics(namespace string) []metricsv1beta1.PodMetrics {
 	m := c.sample(namespace)
 	var all []metricsv1beta1.PodMetrics
-	for _, p := range m.pods {
-		if p.scraped {
-			all = append(all, metricsv1beta1.PodMetrics{
-				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: p.name, Labels: map[string]string{"app": name}},
-				Timestamp:  metav1.NewTime(m.wall), Window: metav1.Duration{Duration: sampleInterval},
-				Containers: []metricsv1beta1.ContainerMetrics{{Name: "main", Usage: corev1.ResourceList{
-					corev1.ResourceCPU:    quantity(m.shareOf(p) / 100 * cpuTarget / 100),
-					corev1.ResourceMemory: *resource.NewQuantity(memoryUsed<<20, resource.BinarySI),
-				}}},
-			})
-		}
+	for podName, share := range m.scrape {
+		all = append(all, metricsv1beta1.PodMetrics{
+			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: podName, Labels: map[string]string{"app": name}},
+			Timestamp:  metav1.NewTime(m.wall), Window: metav1.Duration{Duration: sampleInterval},
+			Containers: []metricsv1beta1.ContainerMetrics{{Name: "main", Usage: corev1.ResourceList{
+				corev1.ResourceCPU:    quantity(share / 100 * cpuTarget / 100),
+				corev1.ResourceMemory: *resource.NewQuantity(memoryUsed<<20, resource.BinarySI),
+			}}},
+		})
 	}
 	return all
 }
@@ -112,10 +134,10 @@ func (c *testCluster) CustomMetrics(namespace, resourceName, metricName string, 
 		return []customv1beta2.MetricValue{valueOf("Service", "broker", units(m.load.queue))}
 	}
 	var all []customv1beta2.MetricValue
-	for _, p := range m.pods {
-		if p.scraped {
-			all = append(all, valueOf("Pod", p.name, m.shareOf(p)))
-		}
+	for podName, share := range m.scrape {
+		value := valueOf("Pod", podName, share)
+		value.WindowSeconds = new(int64(c.services[namespace].jobsWindow.Seconds()))
+		all = append(all, value)
 	}
 	return all
 }

@@ -255,7 +255,8 @@ func (p *proxy) serveMetrics(w http.ResponseWriter, r *http.Request, s *service)
 		w.Header().Set("Retry-After", strconv.Itoa(int(math.Ceil((end - elapsed).Seconds()))))
 		writeStatus(w, http.StatusTooManyRequests)
 	default:
-		p.upstream.ServeHTTP(w, r)
+		// Polls do not slow down with the machine, so they would swamp a busy API server.
+		p.cluster.metrics.ServeHTTP(w, r)
 	}
 }
 

@@ -26,6 +26,8 @@ type person struct {
 	*service
 	revisions []revision
 	hasPaused bool
+	// knownStop is the version of the last change of the count that an AutoScaler has shown as a stop.
+	knownStop int64
 }
 
 // view is what a person sees with kubectl get.
@@ -39,11 +41,7 @@ type view struct {
 
 func (v *view) paused() bool { return v.owner.PausedAt(time.Now()) }
 
-// holds reports whether the AutoScaler shows that it has taken over with its present spec.
-func (v *view) holds() bool {
-	return v.scaler == autoScaler && v.owner.Status.ObservedGeneration == v.owner.Generation &&
-		meta.IsStatusConditionTrue(v.owner.Status.Conditions, v1alpha1.ConditionBound)
-}
+func (v *view) holds() bool { return v.scaler == autoScaler && hasTakenOver(&v.owner) }
 
 // showsStop reports whether the AutoScaler shows that it has seen a stop.
 func (v *view) showsStop() bool {
@@ -80,8 +78,13 @@ func (p *person) take(ctx context.Context, e event) {
 	p.setActing(true)
 	defer p.setActing(false)
 	s := &step{event: e, began: time.Now()}
-	var before, after view
-	p.retry(ctx, s, func() (err error) { before, err = p.look(ctx); return err })
+	before, after := view{scaler: noScaler}, view{}
+	if e.what != firstDeploy {
+		p.retry(ctx, s, func() (err error) { before, err = p.look(ctx); return err })
+	}
+	if before.showsStop() {
+		p.knownStop = p.lastChange()
+	}
 	p.carryOut(ctx, s, &before)
 	p.retry(ctx, s, func() (err error) { after, err = p.look(ctx); return err })
 	s.before, s.after = before.version, after.version
@@ -89,6 +92,16 @@ func (p *person) take(ctx context.Context, e event) {
 		s.zero = ambiguous
 	}
 	p.record(func(h *history) { h.steps = append(h.steps, *s) })
+}
+
+// lastChange returns the version at which the workload got its count.
+func (p *person) lastChange() (version int64) {
+	p.record(func(h *history) {
+		if len(h.changes) > 0 {
+			version = h.changes[len(h.changes)-1].version
+		}
+	})
+	return version
 }
 
 // mayPassForIdle reports whether the manual warns that a stop can be taken for the operator's own 0.
@@ -256,7 +269,7 @@ func (p *person) blurredByChange(v *view, next revision) []zero {
 	if v.scaler == autoScaler && knownAsPaused || next.scaler != autoScaler && next.replicas == 0 {
 		blurs = append(blurs, idle)
 	}
-	if next.scaler == autoScaler && p.adoptsZero(next.bounds.low) && !v.showsStop() {
+	if next.scaler == autoScaler && p.adoptsZero(next.bounds.low) && p.knownStop != p.lastChange() {
 		blurs = append(blurs, stopped)
 	}
 	return blurs

@@ -69,7 +69,10 @@ func (s *service) podFault(placed placement, now time.Time) happening {
 
 // runPod does a kubelet's part.
 func (s *service) runPod(p *corev1.Pod, now time.Time) cluster.PodAction {
-	fault := s.podFault(s.place(p), now)
+	var fault happening
+	if !belongsToJob(p) {
+		fault = s.podFault(s.place(p), now)
+	}
 	isPending := p.Status.Phase == corev1.PodPending
 	if p.DeletionTimestamp != nil || fault == podsPending && !isPending {
 		s.mu.Lock()
@@ -111,6 +114,7 @@ func runningStatus(p *corev1.Pod, ready corev1.PodCondition, now time.Time) *cor
 	main := corev1.ContainerStatus{Name: p.Spec.Containers[0].Name, Image: p.Spec.Containers[0].Image, Ready: ready.Status == corev1.ConditionTrue}
 	if ready.Reason == crashReason {
 		main.State.Waiting = &corev1.ContainerStateWaiting{Reason: crashReason}
+		main.LastTerminationState.Terminated = &corev1.ContainerStateTerminated{ExitCode: 1, FinishedAt: metav1.NewTime(now)}
 	} else {
 		main.State.Running = &corev1.ContainerStateRunning{StartedAt: *status.StartTime}
 	}
@@ -128,10 +132,13 @@ func readiness(p *corev1.Pod) corev1.PodCondition {
 }
 
 // observePods returns the state of the pods that were listed at a time, and frees the slots of all others.
-func (s *service) observePods(listed []*corev1.Pod, at time.Time) []pod {
-	var pods []pod
+func (s *service) observePods(listed []*corev1.Pod, at time.Time) (pods, jobPods []pod) {
 	for _, p := range listed {
 		if p.DeletionTimestamp != nil {
+			continue
+		}
+		if belongsToJob(p) {
+			jobPods = append(jobPods, pod{name: p.Name})
 			continue
 		}
 		placed, condition := s.place(p), readiness(p)
@@ -147,7 +154,7 @@ func (s *service) observePods(listed []*corev1.Pod, at time.Time) []pod {
 	maps.DeleteFunc(s.placements, func(uid types.UID, placed placement) bool {
 		return placed.since.Before(at) && !slices.ContainsFunc(listed, func(p *corev1.Pod) bool { return p.UID == uid })
 	})
-	return pods
+	return pods, jobPods
 }
 
 // runCustomController is the controller of a custom resource. It runs the pods in a ReplicaSet, and sets a

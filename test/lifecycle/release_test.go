@@ -123,12 +123,20 @@ spec:
   minReplicas: %d
   maxReplicas: %d
   behavior: {scaleDown: {stabilizationWindowSeconds: %.0f}}
-  metrics:
 `, name, target, max(r.bounds.low, 1), r.bounds.high, window.Seconds())
+	var metrics []string
 	for _, m := range s.metrics {
-		text += "  - {" + m.source() + "}\n"
+		metrics = append(metrics, m.source())
 	}
-	return text
+	return text + metricsField(metrics)
+}
+
+// metricsField returns the list of metrics with these fields, or nothing if there are none.
+func metricsField(metrics []string) string {
+	if len(metrics) == 0 {
+		return ""
+	}
+	return "  metrics: [{" + strings.Join(metrics, "}, {") + "}]\n"
 }
 
 func (s *service) autoScalerManifest(r revision, target string) string {
@@ -143,8 +151,8 @@ spec:
   maxReplicas: %d
   pollIntervalSeconds: %.0f
   behavior: {scaleDownStabilizationSeconds: %.0f}
-  metrics:
 `, v1alpha1.GroupVersion, r.autoScalerName, target, r.scaler == dryRun, r.bounds.low, r.bounds.high, pollInterval.Seconds(), window.Seconds())
+	var metrics []string
 	for i, m := range s.metrics {
 		source := m.source()
 		if m == prometheusQueue {
@@ -153,8 +161,9 @@ spec:
 		if r.bounds.low == 0 && m != cpu && m != memory && m != jobs {
 			source += `, activationThreshold: "0"`
 		}
-		text += fmt.Sprintf("  - {name: metric-%d, maxAgeSeconds: %.0f, %s}\n", i, maxAge.Seconds(), source)
+		metrics = append(metrics, fmt.Sprintf("name: metric-%d, maxAgeSeconds: %.0f, %s", i, maxAge.Seconds(), source))
 	}
+	text += metricsField(metrics)
 	if s.kind == opaqueKind {
 		text += fmt.Sprintf("  podWarmupSeconds: %.0f\n", opaqueWarmup.Seconds())
 	}

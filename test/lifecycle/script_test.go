@@ -33,7 +33,9 @@ type setup struct {
 	schedule    schedule
 	// established makes the first pods an hour old, so that they are past any warm-up.
 	established bool
-	load        load
+	// jobsWindow is the time that a sample of the metric jobs says it spans.
+	jobsWindow time.Duration
+	load       load
 }
 
 // unset stands for a count that a manifest or a command leaves out.
@@ -131,7 +133,7 @@ type event struct {
 	number int
 	what   happening
 	at     time.Duration
-	// lasts is the length of a fault, a burst or a timed pause.
+	// lasts is the length of a fault or a timed pause.
 	lasts    time.Duration
 	replicas int32
 	bounds   bounds
@@ -143,7 +145,6 @@ type happening string
 
 const (
 	loadChanges happening = "the load changes"
-	loadBursts  happening = "a burst of load"
 
 	firstDeploy      happening = "install"
 	deploy           happening = "deploy"
@@ -169,6 +170,8 @@ const (
 	podsCrash     happening = "pods crash"
 	podsUnscraped happening = "pods have no metrics"
 
+	jobRuns happening = "a Job runs with the workload's labels"
+
 	metricsFail     happening = "metrics fail"
 	metricsHang     happening = "metrics hang"
 	metricsThrottle happening = "metrics are throttled"
@@ -187,11 +190,11 @@ var (
 	podFaults    = []happening{podsPending, podsSlow, podsUnready, podsBusy, podsCrash, podsUnscraped}
 	metricFaults = []happening{metricsFail, metricsHang, metricsThrottle, metricsLag, metricsStale}
 	writeFaults  = []happening{scaleWritesFail, scaleWritesHang, writesFail, responsesLost}
-	faults       = slices.Concat(podFaults, metricFaults, writeFaults, []happening{operatorKilled})
+	faults       = slices.Concat(podFaults, metricFaults, writeFaults, []happening{jobRuns, operatorKilled})
 )
 
 func (e event) isStep() bool {
-	return e.what != loadChanges && e.what != loadBursts && !slices.Contains(faults, e.what)
+	return e.what != loadChanges && !slices.Contains(faults, e.what)
 }
 
 func (e event) activeAt(elapsed time.Duration) bool { return e.at <= elapsed && elapsed < e.at+e.lasts }
@@ -207,7 +210,7 @@ func (s slots) contain(slot int) bool { return s.first <= slot && slot <= s.last
 func (e event) String() string {
 	text := fmt.Sprintf("%d: at %s, %s", e.number, e.at, e.what)
 	switch {
-	case e.what == loadChanges || e.what == loadBursts:
+	case e.what == loadChanges:
 		text += ": " + e.load.String()
 	case e.what == deployBounds:
 		text += fmt.Sprintf(": %d to %d", e.bounds.low, e.bounds.high)
@@ -233,6 +236,9 @@ func (s *script) String() string {
 	var text strings.Builder
 	fmt.Fprintf(&text, "%s, deployed by %s with %s, %s\n", s.kind, s.tool, s.scaler, describeReplicas(s.replicas))
 	fmt.Fprintf(&text, "bounds %d to %d, metrics %q\n", s.bounds.low, s.bounds.high, s.metrics)
+	if s.has(jobs) {
+		fmt.Fprintf(&text, "a sample of jobs spans %s\n", s.jobsWindow)
+	}
 	if s.canWake() {
 		fmt.Fprintf(&text, "with a minimum of 0: minActiveReplicas %d, startIdle %t, ignoreManifestZero %t\n", s.minActive, s.startIdle, s.ignoresZero)
 	}
@@ -265,9 +271,6 @@ func (s *script) length() time.Duration {
 func (s *script) loadAt(elapsed time.Duration) load {
 	current := s.load
 	for _, e := range s.events {
-		if e.what == loadBursts && e.activeAt(elapsed) {
-			return e.load
-		}
 		if e.what == loadChanges && e.at <= elapsed {
 			current = e.load
 		}

@@ -26,7 +26,7 @@ func newStory(count int32, l load) *story {
 	s := &story{
 		setup:   setup{kind: deployment, metrics: []metric{cpu, externalQueue}, minActive: 1},
 		history: history{writes: map[int64]instant{}},
-		now:     moment{load: l, count: unset, scaler: autoScaler, bounds: bounds{0, 8}},
+		now:     moment{load: l, count: unset, scaler: autoScaler, bound: true, bounds: bounds{0, 8}},
 	}
 	s.set(count)
 	return s.pass(time.Minute)
@@ -37,7 +37,7 @@ func (s *story) pass(d time.Duration) *story {
 		s.now.wall, s.now.steady, s.now.pods = s.now.wall.Add(sampleInterval), s.now.steady+sampleInterval, nil
 		for slot := range int(s.now.count) {
 			runs := !slices.Contains(s.pending, slot)
-			s.now.pods = append(s.now.pods, pod{slot: slot, ready: runs, works: runs})
+			s.now.pods = append(s.now.pods, pod{slot: slot, ready: runs, works: runs, scraped: runs})
 		}
 		s.moments = append(s.moments, s.now)
 	}
@@ -95,6 +95,7 @@ func TestJudge(t *testing.T) {
 	abandon := func(s *story) { s.now.scaler = noScaler }
 	lowOrdinalsPending := func(s *story) { s.kind, s.pending = statefulSet, []int{0, 1} }
 	slowPods := func(s *story) { s.pending, s.now.faults = []int{0, 1, 2, 3, 4, 5, 6, 7}, []happening{podsSlow} }
+	failingWrites := func(s *story) { s.now.faults = []happening{writesFail} }
 	stall := func(s *story) { s.now.wall = s.now.wall.Add(time.Minute) }
 	for _, c := range []struct {
 		name   string
@@ -112,6 +113,12 @@ func TestJudge(t *testing.T) {
 		{"rejects an idle workload with work", asleep().loadIs(busy).outcome(), ruleServed},
 		{"rejects an idle workload that was abandoned", asleep().with(abandon).outcome(), ruleServed},
 		{"accepts that after a pause", asleep().personBlurs(idle).with(abandon).outcome(), ""},
+
+		{"rejects a late scale-up", newStory(1, load{}).loadIs(busy).pass(time.Minute).operatorScales(4).review(), ruleInTime},
+		{"rejects a late wake", asleep().loadIs(busy).pass(time.Minute).operatorScales(4).review(), ruleInTime},
+		{"accepts that while writes fail", asleep().with(failingWrites).loadIs(busy).pass(time.Minute).operatorScales(4).review(), ""},
+		{"accepts a shortage during a stop", newStory(4, busy).personStops().pass(time.Minute).review(), ""},
+		{"accepts traffic that no pod has measured", newStory(1, load{}).with(slowPods).loadIs(load{traffic: 4}).pass(time.Minute).review(), ""},
 
 		{"rejects a write that ends a stop", newStory(4, busy).personStops().operatorScales(4).review(), ruleStopHolds},
 		{"accepts that after a takeover", newStory(4, busy).personStops().personBlurs(stopped).operatorScales(4).review(), ""},
@@ -156,9 +163,10 @@ func TestDraw(t *testing.T) {
 		assert.NotEqual(t, first.events, draw(8).events)
 	})
 	t.Run("lets the seeds of a block share a batch", func(t *testing.T) {
-		require.NotZero(t, draw(defaultSeed).kill())
+		require.NotZero(t, draw(blockSize).kill())
 		for i := range uint64(blockSize) {
-			assert.Equal(t, draw(defaultSeed).kill(), draw(defaultSeed+i).kill())
+			assert.Zero(t, draw(i).kill())
+			assert.Equal(t, draw(blockSize).kill(), draw(blockSize+i).kill())
 		}
 	})
 	t.Run("ends every fault", func(t *testing.T) {

@@ -11,6 +11,7 @@ import (
 
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -165,6 +166,11 @@ func inCharge(autoScalers []v1alpha1.AutoScaler, hpas []autoscalingv2.Horizontal
 	return found, bounds{}
 }
 
+// hasTakenOver reports whether an AutoScaler shows that it has taken over with its present spec.
+func hasTakenOver(a *v1alpha1.AutoScaler) bool {
+	return a.Status.ObservedGeneration == a.Generation && meta.IsStatusConditionTrue(a.Status.Conditions, v1alpha1.ConditionBound)
+}
+
 // observe records a moment, from which the metrics are served too.
 func (s *service) observe(ctx context.Context, now instant, pods []*corev1.Pod) error {
 	var autoScalers v1alpha1.AutoScalerList
@@ -175,7 +181,9 @@ func (s *service) observe(ctx context.Context, now instant, pods []*corev1.Pod) 
 		}
 	}
 	elapsed := s.cluster.elapsed()
-	m := moment{instant: now, load: s.loadAt(elapsed), pods: s.observePods(pods, now.wall)}
+	m := moment{instant: now, load: s.loadAt(elapsed), leaderless: !s.cluster.hasLeader.Load()}
+	m.pods, m.jobPods = s.observePods(pods, now.wall)
+	m.bound = slices.ContainsFunc(autoScalers.Items, func(a v1alpha1.AutoScaler) bool { return hasTakenOver(&a) })
 	m.scaler, m.bounds = inCharge(autoScalers.Items, hpas.Items)
 	m.paused = slices.ContainsFunc(autoScalers.Items, func(a v1alpha1.AutoScaler) bool { return a.PausedAt(now.wall) })
 	if !now.wall.Before(s.scheduledFrom) && now.wall.Before(s.scheduledTo) {

@@ -71,6 +71,11 @@ func newServer(source Source) *Server {
 // Close stops the server. The APIs stay registered, as they do when metrics-server is down.
 func (s *Server) Close() { s.server.Close() }
 
+// ServeHTTP answers a request that has not come through the API server.
+func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	s.server.Config.Handler.ServeHTTP(w, r)
+}
+
 // Requests returns how many requests for metrics a user has sent.
 func (s *Server) Requests(user string) int {
 	s.mu.Lock()
