@@ -37,9 +37,8 @@ import (
 )
 
 const (
-	// heartbeat is the step of the clocks. Each step is delayed by the time of some roundTrips.
-	heartbeat  = 500 * time.Millisecond
-	roundTrips = 5
+	// heartbeat is the step of the clocks.
+	heartbeat = time.Second
 	// batchTimeout ends a batch whose steady clock stands still, because the operator does not start.
 	batchTimeout = 25 * time.Minute
 	// installers is the number of services that are installed at a time.
@@ -83,7 +82,7 @@ func (c *testCluster) elapsed() time.Duration {
 
 // reach waits for a time of the scripts, and reports false if the context ends first.
 func (c *testCluster) reach(ctx context.Context, at time.Duration) bool {
-	for c.elapsed() < at && wait(ctx, heartbeat/2) {
+	for c.elapsed() < at && wait(ctx, heartbeat/4) {
 		continue
 	}
 	return ctx.Err() == nil
@@ -253,11 +252,9 @@ func (c *testCluster) observe(ctx context.Context, nodes *cluster.RunningNodes) 
 	}
 }
 
-// beat advances the clocks after a round trip to the API server, etcd and the operator. They stand still for
-// several times as long as that takes, because so does a pod's start or a write of the operator.
+// beat advances the clocks after a round trip to the API server, etcd and the operator. So each second
+// of a deadline allows for one such round trip too, however long that takes on a busy machine.
 func (c *testCluster) beat(ctx context.Context) {
-	began := time.Now()
-	defer func() { wait(ctx, (roundTrips-1)*time.Since(began)) }()
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: metav1.NamespacePublic}}
 	patch := fmt.Appendf(nil, `{"metadata":{"annotations":{"heartbeat":"%d"}}}`, time.Now().UnixNano())
 	if c.client.Patch(ctx, namespace, client.RawPatch(types.MergePatchType, patch)) != nil {

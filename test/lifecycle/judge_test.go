@@ -27,7 +27,7 @@ const (
 const (
 	// settleWithin is the deadline for the right count after the script. The longest documented wait is
 	// 45 s, for a claim that was never confirmed.
-	settleWithin = 120 * time.Second
+	settleWithin = 90 * time.Second
 	// answerWithin is the deadline for a scale-up that nothing hinders. The step limit can hold it back for 15 s.
 	answerWithin = 15*time.Second + 2*pollInterval
 	// settledFor is how long the count has to stay right. It outlasts a scale-down window and a poll.

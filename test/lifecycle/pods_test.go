@@ -78,7 +78,7 @@ func (s *service) runPod(p *corev1.Pod, now time.Time) cluster.PodAction {
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		delete(s.placements, p.UID)
-		return cluster.PodAction{Remove: true}
+		return cluster.PodAction{Remove: p.DeletionTimestamp == nil} // Without a grace period, a deleted pod is gone.
 	}
 	ready := corev1.PodCondition{Type: corev1.PodReady, Status: corev1.ConditionFalse}
 	switch fault {

@@ -103,10 +103,14 @@ func (s *service) run(ctx context.Context, p *person) result {
 
 	r := result{script: s.script, namespace: s.namespace}
 	var unsettled *violation
-	r.outcome, unsettled = s.settle(ctx)
-	s.record(func(h *history) {
+	review := func(h *history) {
 		r.violations, r.story = judge{&s.setup, h}.review(), h.timeline(s.cluster.start())
-	})
+	}
+	// A script that has failed already does not hold up its batch.
+	if s.record(review); len(r.violations) == 0 {
+		r.outcome, unsettled = s.settle(ctx)
+		s.record(review)
+	}
 	if unsettled != nil {
 		r.violations = append(r.violations, *unsettled)
 	}
@@ -128,7 +132,7 @@ func (s *service) settle(ctx context.Context) (outcome string, last *violation) 
 			outcome, wrong = judge{&s.setup, h}.outcome(&now)
 		})
 		switch {
-		case wrong != nil && now.steady-over.steady > settleWithin:
+		case wrong != nil && now.steady-over.steady > settleWithin+2*s.jobsWindow:
 			return "", wrong
 		case wrong != nil:
 			rightSince = now.steady
