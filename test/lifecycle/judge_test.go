@@ -186,7 +186,7 @@ func (j judge) delays() []violation {
 		m := &j.moments[i]
 		needed := j.visibleNeed(m)
 		switch {
-		case needed <= m.count:
+		case needed <= max(m.count, 0): // The count is unset until the workload exists.
 			since = nil
 		case since == nil || since.count != m.count:
 			since = m

@@ -117,6 +117,7 @@ func TestJudge(t *testing.T) {
 		{"rejects a late scale-up", newStory(1, load{}).loadIs(busy).pass(time.Minute).operatorScales(4).review(), ruleInTime},
 		{"rejects a late wake", asleep().loadIs(busy).pass(time.Minute).operatorScales(4).review(), ruleInTime},
 		{"accepts that while writes fail", asleep().with(failingWrites).loadIs(busy).pass(time.Minute).operatorScales(4).review(), ""},
+		{"accepts a workload that is not installed yet", newStory(unset, load{}).review(), ""},
 		{"accepts a shortage during a stop", newStory(4, busy).personStops().pass(time.Minute).review(), ""},
 		{"accepts traffic that no pod has measured", newStory(1, load{}).with(slowPods).loadIs(load{traffic: 4}).pass(time.Minute).review(), ""},
 
