@@ -97,6 +97,23 @@ func TestANewOrChangedAutoScalerIsReadyAMomentAfterItsScaleWrite(t *testing.T) {
 	h.requireCondition(h.next(), v1alpha1.ConditionReady, metav1.ConditionTrue, v1alpha1.ReasonManaging)
 }
 
+func TestLastScaleUp(t *testing.T) {
+	t.Run("is written, and stays through a restart and a scale-down", func(t *testing.T) {
+		h := bound(t)
+		require.Nil(t, h.get("web").Status.LastScaleUp)
+		h.metrics.Value(600)
+		scaled := h.next().Status
+		want := &v1alpha1.ScaleUp{From: 2, To: 6, Time: metav1.NewTime(h.clock.Now().Local().Truncate(time.Second))}
+		require.Equal(t, want, scaled.LastScaleUp)
+
+		h.restart()
+		h.metrics.Value(300)
+		a := h.pollFor(2 * time.Minute)
+		require.EqualValues(t, 3, h.replicas())
+		assert.Equal(t, want, a.Status.LastScaleUp)
+	})
+}
+
 func TestNothingOldStandsWhenAnEvaluationEndsEarly(t *testing.T) {
 	for name, change := range map[string]func(a *v1alpha1.AutoScaler){
 		"pointed at a Deployment that does not exist": func(a *v1alpha1.AutoScaler) { a.Spec.TargetRef.Name = "api" },
