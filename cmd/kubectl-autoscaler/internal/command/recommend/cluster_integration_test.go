@@ -23,6 +23,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -119,6 +120,16 @@ func (s *stranger) deploy(t *testing.T, kind, name, requests string) {
 	require.NoError(t, err)
 }
 
+// runJob creates a large pod that starts slowly, and has the labels of a workload but belongs to a Job.
+func (s *stranger) runJob(t *testing.T, workload string) {
+	t.Helper()
+	template, _ := podTemplate(t, workload, "cpu: 4")
+	pod, err := backfill.CreateReadyPod(t.Context(), s.admin, client.ObjectKey{Namespace: "shop", Name: workload + "-migration"}, template, 10*startup)
+	require.NoError(t, err)
+	pod.OwnerReferences = []metav1.OwnerReference{{APIVersion: "batch/v1", Kind: "Job", Name: "migration", UID: "migration", Controller: new(true)}}
+	require.NoError(t, s.admin.Update(t.Context(), pod))
+}
+
 // record gives a workload some days of history. By default it has a daily load and requests half a core.
 func (s *stranger) record(t *testing.T, days int, w backfill.Workload) {
 	t.Helper()
@@ -161,6 +172,7 @@ func TestCluster(t *testing.T) {
 	for _, name := range []string{"web", "web-api", "young", "overridden", "idle", "protected"} {
 		s.deploy(t, "Deployment", name, "cpu: 500m")
 	}
+	s.runJob(t, "web")
 	s.deploy(t, "Deployment", "unrequested", "memory: 1Gi")
 	s.deploy(t, "StatefulSet", "db", "cpu: 500m")
 	const containerMetric = "{type: ContainerResource, containerResource: {name: cpu, container: main, target: {type: AverageValue, averageValue: 250m}}}"
@@ -192,7 +204,7 @@ func TestCluster(t *testing.T) {
 
 	t.Run("without any CRD", func(t *testing.T) {
 		fleet := runJSON(t, cli.ExitOK, s.as("reader", "-A")...)
-		t.Run("reads ten days with rollouts, a gap and a changed request", func(t *testing.T) {
+		t.Run("reads ten days with rollouts, a gap and a changed request, and ignores the pod of a Job", func(t *testing.T) {
 			r := s.requireChange(t, named(t, fleet, "hpa/web"))
 			assert.WithinDuration(t, s.now.Add(-10*day), r.Training.From, 2*time.Minute)
 			assert.Equal(t, startup.Seconds(), r.ReadyAfterSeconds)

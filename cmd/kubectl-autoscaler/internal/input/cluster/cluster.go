@@ -22,6 +22,7 @@ import (
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/decode"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/kube"
+	"example.com/platform/autoscale-operator/scaling/kubepods"
 	"example.com/platform/autoscale-operator/scaling/spec"
 )
 
@@ -185,7 +186,7 @@ func (c *cluster) readPods(ctx context.Context, target *unstructured.Unstructure
 	if err := c.client.List(ctx, &list, client.InNamespace(w.GetNamespace()), client.MatchingLabelsSelector{Selector: selector}, client.Limit(maxPods)); err != nil {
 		return nil, explain(err, "list", "pods")
 	}
-	return list.Items, ""
+	return kubepods.Own(w, list.Items), ""
 }
 
 // resourceOf names a kind as a Role does.
