@@ -254,7 +254,18 @@ func TestKustomize(t *testing.T) {
 			tree{"big/kustomization.yaml": "kind: Component\npatches: [{path: max.yaml}]\n", "big/max.yaml": maxPatch(9), "base/old.yaml": maxPatch(9)},
 			outcome{0, []string{"base/old.yaml:1: note: : this looks like a patch"}},
 		},
-		"ignores a broken kustomization of others": {tree{"db/kustomization.yaml": "resources: [gone.yaml]\n"}, outcome{}},
+		"ignores a broken kustomization of others": {tree{"db/kustomization.yaml": "resources: [db.yaml]\nreplicaz: []\n", "db/db.yaml": webDeployment}, outcome{}},
+		"notes a missing base, which may have our kinds": {
+			tree{"prod/kustomization.yaml": "resources: [../bsae]\n"},
+			outcome{0, []string{"prod/kustomization.yaml:0: note: : this kustomization was skipped: it refers to ../bsae, which does not exist"}},
+		},
+		"notes a base that is a folder without a kustomization": {
+			tree{"prod/kustomization.yaml": "resources: [../db]\n", "db/db.yaml": webDeployment}, outcome{0, []string{"skipped: it refers to the folder ../db"}},
+		},
+		"notes what a base lacks": {
+			tree{"prod/kustomization.yaml": "resources: [../db]\n", "db/kustomization.yaml": "resources: [gone.yaml]\n"},
+			outcome{0, []string{"db/kustomization.yaml:0: note: : this kustomization was skipped: it refers to gone.yaml"}},
+		},
 		"fails on a missing file": {
 			tree{"prod/kustomization.yaml": overlay + "patches: [{path: gone.yaml}]\n"}, outcome{cli.ExitError, []string{"it refers to gone.yaml, which does not exist"}},
 		},

@@ -31,9 +31,9 @@ type kustomization struct {
 	isComponent, isBase bool
 	// isOurs is true if the kustomization or one of its own files mentions one of our kinds.
 	isOurs bool
-	// err says why it is invalid. isUnreadable means that not even its references are known.
-	err          error
-	isUnreadable bool
+	// err says why it is invalid. unreadable says why it or one of its references cannot be read, so that
+	// it may involve our kinds although isOurs is false.
+	err, unreadable error
 	// skipReason says why it must not be rendered.
 	skipReason string
 	// wantsOrigins is true if the origin annotations belong to its output.
@@ -109,6 +109,13 @@ func (k *kustomization) fail(err error) {
 	}
 }
 
+func (k *kustomization) failToRead(err error) {
+	k.fail(err)
+	if k.unreadable == nil {
+		k.unreadable = err
+	}
+}
+
 func (l *loader) parse(k *kustomization) *types.Kustomization {
 	text, err := manifest.ReadFile(k.file)
 	if err == nil {
@@ -123,7 +130,7 @@ func (l *loader) parse(k *kustomization) *types.Kustomization {
 		}
 	}
 	if err != nil {
-		k.err, k.isUnreadable = err, true
+		k.err, k.unreadable = err, err
 		if strings.Contains(string(text), "{{") {
 			k.skipReason = "it is a template"
 		}
@@ -232,7 +239,7 @@ func (l *loader) resolve(k *kustomization, reference string) (path string, ok bo
 	case err != nil && strings.Contains(reference, "${"):
 		k.skipReason = cmp.Or(k.skipReason, reference+" has a variable")
 	case err != nil:
-		k.fail(fmt.Errorf("it refers to %s, which does not exist; correct the path", reference))
+		k.failToRead(fmt.Errorf("it refers to %s, which does not exist; correct the path", reference))
 	case !info.IsDir():
 		if _, known := l.mentions[path]; !known {
 			text, _ := manifest.ReadFile(path) // Kustomize reports the error
@@ -266,7 +273,7 @@ func (l *loader) addResource(k *kustomization, reference string) {
 	}
 	base := l.load(path)
 	if base == nil {
-		k.fail(fmt.Errorf("it refers to the folder %s, which has no kustomization.yaml", reference))
+		k.failToRead(fmt.Errorf("it refers to the folder %s, which has no kustomization.yaml", reference))
 		return
 	}
 	base.isBase = true

@@ -120,9 +120,7 @@ func (r *renderer) process(k *kustomization) bool {
 		return false
 	}
 	if !slices.ContainsFunc(all, func(k *kustomization) bool { return k.isOurs }) {
-		if k.isUnreadable {
-			r.note(k, "this kustomization was skipped: "+k.err.Error())
-		}
+		r.noteUnreadable(all)
 		return true
 	}
 	canRender := true
@@ -135,6 +133,17 @@ func (r *renderer) process(k *kustomization) bool {
 		r.build(k, all)
 	}
 	return true
+}
+
+// noteUnreadable keeps a mistyped path from passing in silence. It is no error, because the kustomization may
+// be another team's.
+func (r *renderer) noteUnreadable(parts []*kustomization) {
+	for _, k := range parts {
+		if k.unreadable != nil {
+			r.note(k, "this kustomization was skipped: "+k.unreadable.Error())
+			k.unreadable = nil // several overlays may share it
+		}
+	}
 }
 
 func (r *renderer) skip(k *kustomization) {
