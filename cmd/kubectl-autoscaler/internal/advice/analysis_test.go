@@ -175,7 +175,7 @@ func TestProposeMinimum(t *testing.T) {
 
 func TestWhyNoReplay(t *testing.T) {
 	query := func(text string) string {
-		return scaledObjectWith(`{type: prometheus, metadata: {serverAddress: "http://prometheus", threshold: "10", query: "`+text+`"}}`)
+		return scaledObjectWith(`{type: prometheus, metadata: {serverAddress: "http://prometheus", threshold: "10", query: "` + text + `"}}`)
 	}
 	const adapter = `{type: Pods, pods: {metric: {name: rps}, target: {type: AverageValue, averageValue: "50"}}}`
 	for manifest, want := range map[string]string{

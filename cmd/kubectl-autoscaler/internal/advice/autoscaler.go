@@ -72,6 +72,19 @@ func describeConversionError(from input.Object, err error) string {
 	return strings.ReplaceAll(err.Error(), rejected, "the replay converts it to an AutoScaler, which is invalid: ")
 }
 
+// describeTypos has a sentence for each unknown field of an HPA or a ScaledObject in a file. In a cluster, such a
+// field is newer than the plugin.
+func (a *autoscaler) describeTypos() []string {
+	if a.draft == nil || a.Document == nil {
+		return nil
+	}
+	var sentences []string
+	for _, path := range a.draft.UnknownFields {
+		sentences = append(sentences, fmt.Sprintf("The manifest has an unknown field %q, which is ignored. Check its spelling and indentation.", path))
+	}
+	return sentences
+}
+
 // target returns the kind and the name of the scaled object.
 func (a *autoscaler) target() (schema.GroupVersionKind, string) {
 	ref := a.declared.Spec.TargetRef

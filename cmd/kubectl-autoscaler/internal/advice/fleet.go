@@ -147,7 +147,7 @@ func (a *analyzer) finish(ctx context.Context, j *job) result.Workload {
 	}
 	err := j.err
 	if err == nil {
-		an := &analysis{analyzer: *a, autoscaler: j.autoscaler, result: &w}
+		an := &analysis{analyzer: *a, autoscaler: j.autoscaler, result: &w, warnings: j.autoscaler.describeTypos()}
 		err = an.run(ctx)
 		j.period = an.period
 	}

@@ -199,7 +199,10 @@ func (an *analysis) checkReplay(c tune.Comparison) error {
 func (an *analysis) likelyCause(c tune.Comparison, means tune.Means) string {
 	s, created := &an.autoscaler.effective.Spec, an.autoscaler.GetCreationTimestamp().Time
 	isOutOfBounds := means.Recorded < float64(s.MinReplicas) || means.Recorded > float64(s.MaxReplicas)
+	typos := an.autoscaler.describeTypos()
 	switch ranMore := means.Recorded > means.Replayed; {
+	case len(typos) > 0:
+		return typos[0]
 	case s.Paused || s.DryRun && an.autoscaler.draft == nil:
 		return "The autoscaler is paused or a dry run."
 	case ranMore && an.recorded.Burst > minBurst:

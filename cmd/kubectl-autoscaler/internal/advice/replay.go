@@ -2,6 +2,7 @@ package advice
 
 import (
 	"context"
+	"slices"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/advice/result"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input"
@@ -23,7 +24,7 @@ func Describe(ctx context.Context, inventory input.Inventory, from input.Object)
 	}
 	r := &input.Replayable{AutoScaler: input.AutoScaler{Declared: of.declared, Effective: of.effective, Profiles: of.profiles}}
 	if of.draft != nil {
-		r.Behavior, r.Warnings = of.hpa.Behavior, of.draft.Untranslated
+		r.Behavior, r.Warnings = of.hpa.Behavior, slices.Concat(of.describeTypos(), of.draft.Untranslated)
 	}
 	if p.problem != "" {
 		r.Warnings = append(r.Warnings, "the pods' requests and limits may be wrong or unknown: "+p.problem)

@@ -82,7 +82,7 @@ func Complete(ctx context.Context, s input.Object, with Settings, adjust func(*v
 // One returns a valid draft of what the source itself says, or an error.
 func One(ctx context.Context, s input.Object, with Settings) (*Draft, error) {
 	const unsubstituted = "it contains the variable %s, so pipe the substituted manifest to -f -"
-	if variable := cmp.Or(findVariable(s.GetName()), findVariable(s.GetNamespace()), findVariable(scaledName(s))); variable != "" {
+	if variable := cmp.Or(findVariable(s.GetName()), findVariable(s.GetNamespace()), findVariable(s.WorkloadName())); variable != "" {
 		return nil, fmt.Errorf(unsubstituted, variable)
 	}
 	d, err := translate(ctx, s, with)

@@ -18,6 +18,7 @@ func decodeSource[T any](d *Draft) (*T, error) {
 	}
 	var decoded T
 	unknown, err := decode.Strict("", fields, &decoded)
+	d.UnknownFields = append(d.UnknownFields, unknown...)
 	for _, path := range unknown {
 		d.note(NeedsReview, "The source has an unknown field %q, which is not translated. Check its spelling and indentation, and whether %s has it.", path, d.Source.GetAPIVersion())
 	}

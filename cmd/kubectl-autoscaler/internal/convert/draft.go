@@ -33,6 +33,8 @@ type Draft struct {
 	Behavior *autoscalingv2.HorizontalPodAutoscalerBehavior
 	// Untranslated has a sentence for each trigger or formula whose load the draft lacks.
 	Untranslated []string
+	// UnknownFields has the paths of the source's fields that its kind is not known to have.
+	UnknownFields []string
 	// Triggers has, for each metric, the index of the ScaledObject's trigger that it came from, or FromFormula.
 	Triggers []int
 	// TargetKeys has, for each metric, the key of that trigger's metadata that sets the target. It is empty for a

@@ -44,21 +44,17 @@ func scaledKind(s input.Object) string {
 	return cmp.Or(textAt(s.Unstructured, "spec", "scaleTargetRef", "kind"), "Deployment")
 }
 
-func scaledName(s input.Object) string {
-	return textAt(s.Unstructured, "spec", "scaleTargetRef", "name")
-}
-
 // canaryOf returns the Flagger Canary of the workload that a source scales, or nil.
 func (s Settings) canaryOf(source input.Object) *unstructured.Unstructured {
 	return s.neighbor(source, func(u *unstructured.Unstructured) bool {
-		return isCanary(u) && scaledName(source) != "" &&
-			textAt(u, "spec", "targetRef", "name") == scaledName(source) && cmp.Or(textAt(u, "spec", "targetRef", "kind"), "Deployment") == scaledKind(source)
+		return isCanary(u) && source.WorkloadName() != "" &&
+			textAt(u, "spec", "targetRef", "name") == source.WorkloadName() && cmp.Or(textAt(u, "spec", "targetRef", "kind"), "Deployment") == scaledKind(source)
 	})
 }
 
 // forPrimary returns the autoscaler that Flagger derives from a source for the copy of the workload that serves.
 func forPrimary(source input.Object, canary *unstructured.Unstructured) input.Object {
-	name := scaledName(source)
+	name := source.WorkloadName()
 	source.Unstructured = source.DeepCopy()
 	spec := source.Object["spec"].(map[string]any) // canaryOf has read the name from there
 	spec["scaleTargetRef"].(map[string]any)["name"] = name + flaggerSuffix
@@ -103,7 +99,7 @@ func (d *Draft) noteCanary(canary *unstructured.Unstructured) {
 // noteManifestZero is about a workload whose manifest says replicas: 0, which KEDA undoes after every deploy.
 func (d *Draft) noteManifestZero() {
 	atZero := d.neighbor(d.Source, func(u *unstructured.Unstructured) bool {
-		return isAtZero(u) && u.GetKind() == scaledKind(d.Source) && u.GetName() == scaledName(d.Source)
+		return isAtZero(u) && u.GetKind() == scaledKind(d.Source) && u.GetName() == d.Source.WorkloadName()
 	})
 	switch {
 	case atZero == nil || d.Source.GetKind() != input.KindScaledObject:

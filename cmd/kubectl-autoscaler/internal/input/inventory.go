@@ -101,6 +101,16 @@ type Object struct {
 // Reference returns the object in kubectl's syntax.
 func (o Object) Reference() string { return Reference(o.GetKind(), o.GetName()) }
 
+// WorkloadName returns the name of the workload that the autoscaler scales.
+func (o Object) WorkloadName() string {
+	field := "scaleTargetRef"
+	if o.GetKind() == KindAutoScaler {
+		field = "targetRef"
+	}
+	name, _, _ := unstructured.NestedString(o.Object, "spec", field, "name") // a name of another type is none
+	return name
+}
+
 // ScaledObject returns the name of the ScaledObject for which KEDA created an HPA, or "".
 func (o Object) ScaledObject() string {
 	if owner := metav1.GetControllerOf(o); owner != nil && owner.Kind == KindScaledObject && o.GetKind() == KindHPA {

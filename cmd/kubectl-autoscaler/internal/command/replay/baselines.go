@@ -106,8 +106,12 @@ func (o *options) baselineFromFile(ctx context.Context, s *scenario, with string
 	if err != nil {
 		return baseline{}, err
 	}
-	if len(found.Objects) > 1 {
-		return baseline{}, fmt.Errorf("it has %d autoscalers, and must have one", len(found.Objects))
+	if all := len(found.Objects); all > 1 {
+		found.Objects = slices.DeleteFunc(found.Objects, func(o input.Object) bool { return !s.hasWorkloadOf(o) })
+		if len(found.Objects) != 1 {
+			return baseline{}, fmt.Errorf("it has %d autoscalers, and %d of them scale %q; put the one to compare with in a file of its own",
+				all, len(found.Objects), s.object.WorkloadName())
+		}
 	}
 	other, err := o.describe(ctx, found)
 	if err != nil {
@@ -122,6 +126,12 @@ func (o *options) baselineFromFile(ctx context.Context, s *scenario, with string
 		policy.Forecast(o.readyAfter)
 	}
 	return baseline{name: other.autoscaler.Name, kind: other.kind(), autoscaler: model}, err
+}
+
+// hasWorkloadOf reports whether another autoscaler names the same workload. A manifest may omit its namespace.
+func (s *scenario) hasWorkloadOf(other input.Object) bool {
+	own, theirs := s.object.GetNamespace(), other.GetNamespace()
+	return other.WorkloadName() == s.object.WorkloadName() && (own == theirs || own == "" || theirs == "")
 }
 
 // metricIndexes finds the recorded metric for each of another autoscaler's. CPU and memory go by what they measure,

@@ -41,6 +41,15 @@ func TestReadObjects(t *testing.T) {
 		compared := decisions(t, append(load, "-f", "testdata/order-service.yaml", "--compare", "testdata/hpa.yaml")...)
 		assert.Equal(t, compared.Summaries[1], alone.Summaries[0])
 	})
+	t.Run("compares with the autoscaler of the same workload in a file that has several", func(t *testing.T) {
+		other := strings.ReplaceAll(read("hpa.yaml"), "order-service", "cart")
+		both := file(t, "both.yaml", other+"\n---\n"+read("hpa.yaml"))
+		assert.Equal(t, succeed(t, compare("autoscaling/v2")...), succeed(t, replay("-f", "testdata/order-service.yaml", "--compare", both)...))
+	})
+	t.Run("warns about a misspelled field of an HPA", func(t *testing.T) {
+		_, warnings, _ := run(t, "", replay("-f", file(t, "hpa.yaml", strings.Replace(read("hpa.yaml"), "minReplicas", "minReplica", 1)))...)
+		assert.Contains(t, warnings, `unknown field "spec.minReplica"`)
+	})
 	t.Run("prefers the AutoScaler to an HPA in the same files", func(t *testing.T) {
 		assert.Equal(t, succeed(t, replay("-f", "testdata/order-service.yaml")...), succeed(t, replay("-f", "testdata/hpa.yaml,testdata/order-service.yaml")...))
 	})
