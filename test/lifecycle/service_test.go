@@ -107,7 +107,8 @@ func (s *service) run(ctx context.Context, p *person) result {
 		r.violations, r.story = judge{&s.setup, h}.review(), h.timeline(s.cluster.start())
 	}
 	// A script that has failed already does not hold up its batch.
-	if s.record(review); len(r.violations) == 0 {
+	s.record(review)
+	if len(r.violations) == 0 {
 		r.outcome, unsettled = s.settle(ctx)
 		s.record(review)
 	}
