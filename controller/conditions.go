@@ -215,7 +215,7 @@ func (e *evaluation) metricsAvailable() metav1.Condition {
 	notes := []string{"every metric has a valid sample"}
 	for i, s := range e.samples {
 		validity, reason := s.Validity, s.Reason
-		if i < e.decision.TotalMetrics { // the policy may refuse a value
+		if i < e.decision.TotalMetrics && !e.autoScaler.Spec.Metrics[i].IsBusyOnly() { // the policy may refuse a value
 			validity, reason = e.decision.Metrics[i].Validity, e.decision.Metrics[i].Reason
 		}
 		message := fmt.Sprintf("metric %q: %s", e.autoScaler.Spec.Metrics[i].Name, s.Message)
@@ -306,6 +306,8 @@ func (e *evaluation) scalingLimited() metav1.Condition {
 		return notEvaluated
 	case e.decision.Rule == "":
 		return isFalse(v1alpha1.ReasonNotLimited, "the replica count follows the recommendation")
+	case e.decision.Rule == scaling.RuleWaitingForBusyPods:
+		return isTrue(e.decision.Rule, e.busyMessage())
 	case e.decision.Rule == scaling.RuleAtMaxReplicas && e.policy.MaxReplicas == e.limits.MaxReplicas:
 		return isTrue(e.decision.Rule, fmt.Sprintf("the demand is above the platform's limit of %d replicas; "+
 			"ask its administrator to raise limits.maxReplicas in the operator's configuration", e.limits.MaxReplicas))
@@ -339,6 +341,7 @@ var ruleMessages = map[string]string{
 	scaling.RulePodsStarting:             "no metric is active, but no pod is Ready yet; scaleToZero.cooldownSeconds begins when one is, or after 15 minutes",
 	scaling.RulePodsBusy:                 "no metric is active, but by a per-pod metric the pods need or may need more than scaleToZero.minActiveReplicas, so the workload stays awake",
 	scaling.RuleLowOrdinalsNotReady:      "a scale-down would remove Ready pods that are needed, because pods with lower ordinals are not Ready; see kubectl get pods",
+	scaling.RuleWaitingForBusyPods:       "the scale-down waits for busy pods",
 	scaling.RuleInvalidSpec:              "the policy cannot be evaluated",
 }
 

@@ -11,8 +11,10 @@
 //	            release.go      the end of a claim, which wakes an idle workload
 //	sample      samples.go      the newest samples of the metrics, from their sources (sources.go, sourceof.go)
 //	            pods.go         which pods is a sample about?
+//	            busy.go         which pods may a scale-down remove, and which did it?
 //	decide      reconciler.go   calls scaling.Decide
 //	scale       scale.go        the only write to /scale
+//	            marks.go        the marks that tell a ReplicaSet which pods to remove
 //	            conditions.go   why is an AutoScaler not Ready?
 //	            status.go       when is the status written?
 //
@@ -22,5 +24,5 @@
 // What the process remembers of an AutoScaler is its state (state.go). After a restart it begins with
 // what the status has: the last write, the time of the last scale-down, since when a scale-down has
 // been pending and since when no metric has been usable, the last change by another writer, the
-// count of a dry run, and the look-ahead and error of a forecast. Windows start again.
+// count of a dry run, the wait for busy pods, and the look-ahead and error of a forecast. Windows start again.
 package controller

@@ -45,7 +45,7 @@ func (p plateau) observe(load float64, pods int32, now time.Time) plateau {
 
 // hasLoadPerPod reports whether a metric measures a pod's load. A total is not expected to fall.
 func hasLoadPerPod(m scaling.Metric) bool {
-	return m.PerPod != nil || m.Semantics == scaling.PerReplicaAverage
+	return m.PerPod != nil && m.Semantics != scaling.NoLoad || m.Semantics == scaling.PerReplicaAverage
 }
 
 // observeEffect records whether added replicas lower the metrics.

@@ -23,6 +23,9 @@ const (
 	reasonScheduled = "Scheduled"
 	reasonResumed   = "Resumed"
 	reasonWoken     = "Woken"
+
+	reasonBusyPodRemoved = "BusyPodRemoved"
+	reasonMarkingFailed  = "MarkingFailed"
 )
 
 // maxNote is what the API server takes of an event's note, less the ellipsis.

@@ -7,6 +7,7 @@ import (
 // instruments are the counters and histograms. Gauges are in collector.go.
 type instruments struct {
 	decisions, limited, scales      *prometheus.CounterVec
+	busyRemoved                     *prometheus.CounterVec
 	samples, queries                *prometheus.CounterVec
 	queryTime                       *prometheus.HistogramVec
 	sampleAge, takeover             prometheus.Histogram
@@ -30,6 +31,8 @@ func newInstruments() instruments {
 			"Decisions whose result is not the recommendation, by the reason of the ScalingLimited condition.", "reason"),
 		scales: counter("autoscale_scale_writes_total",
 			"Attempts to write a workload's scale, by result: written, or the reason of the AbleToScale condition.", "result"),
+		busyRemoved: counter("autoscale_busy_pods_removed_total",
+			"Busy pods that a scale-down removed, by reason: WaitExpired, MaxReplicasLowered or OrderNotFollowed.", "reason"),
 		samples: counter("autoscale_metric_samples_total",
 			"Samples used, by MetricProfile (empty if there is none) and reason; a valid sample has the reason Valid.", "profile", "reason"),
 		queries: counter("autoscale_queries_total",
@@ -54,7 +57,7 @@ func newInstruments() instruments {
 // collectors are all of them.
 func (i *instruments) collectors() []prometheus.Collector {
 	return []prometheus.Collector{
-		i.decisions, i.limited, i.scales, i.samples, i.queries, i.queryTime,
+		i.decisions, i.limited, i.scales, i.busyRemoved, i.samples, i.queries, i.queryTime,
 		i.sampleAge, i.takeover, i.decisionLag, i.writeLag, i.readyLag,
 	}
 }

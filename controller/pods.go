@@ -72,6 +72,9 @@ func (r *Reconciler) findPods(ctx context.Context, e *evaluation, request scalin
 // the sampler decides how long a sample may be used after that.
 func (e *evaluation) measurePods(metric int, s scaling.Sample) scaling.Sample {
 	load := e.policy.Metrics[metric].PerPod.Measure(e.inputs[metric].pods, s.Usage, e.target.replicas, s.At)
+	if m := &e.policy.Metrics[metric]; m.Busy != nil {
+		load.Levels = m.PerPod.Levels(e.inputs[metric].pods, s.Usage, s.At)
+	}
 	average, measured := load.Average()
 	if measured == 0 {
 		s = e.inputs[metric].whyUnmeasured(load.Skipped)

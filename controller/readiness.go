@@ -19,7 +19,7 @@ type readiness struct {
 // observation returns what the policy decides on at a replica count.
 func (e *evaluation) observation(current int32) scaling.Observation {
 	return scaling.Observation{
-		Now: e.now, Target: string(e.target.uid), Current: current, Idle: current == 0, Samples: e.samples,
+		Now: e.now, Target: string(e.target.uid), Current: current, Idle: current == 0, Samples: e.samples, Pods: e.busy.pods,
 		Starting: e.readiness.starting, AssumedStartup: e.readiness.assumedStartup, UnreadyOrdinals: e.readiness.unreadyOrdinals,
 	}
 }

@@ -58,8 +58,10 @@ type Reconciler struct {
 	// Telemetry has the metrics of the decisions.
 	Telemetry *Telemetry
 
-	states      *states
-	locks       targetLocks
+	states *states
+	locks  targetLocks
+	// markLocks has a lock for each namespace, so that a webhook that hangs holds few requests.
+	markLocks   targetLocks
 	queue       sampleQueue
 	validations profileValidations
 	// writeSlots is fairQueue.mayWrite, or nil without a queue.
@@ -86,7 +88,9 @@ type Options struct {
 	// MetricsAPIs are the optional ones that the platform has enabled.
 	MetricsAPIs v1alpha1.MetricsAPIs
 	// Pods may be nil, which is like lacking the permission to watch them.
-	Pods   PodSource
+	Pods PodSource
+	// Marker is nil unless the platform lets the operator mark pods.
+	Marker PodMarker
 	Events EventRecorder
 	Limits v1alpha1.Limits
 	Clock  clock.PassiveClock
@@ -127,6 +131,7 @@ type evaluation struct {
 	policy    scaling.Policy
 	schedule  spec.Schedule
 	readiness readiness
+	busy      busyFacts
 	inputs    []metricInput
 	samples   []scaling.Sample
 	past      []scaling.Sample // the past load of each metric
@@ -143,7 +148,7 @@ type evaluation struct {
 	// err ended the evaluation before the decision.
 	err error
 	// unchanged: the status stays as it is, because the cache is behind our last write, because
-	// nothing is known since a restart, or because the write of the count waits for its turn.
+	// nothing is known since a restart, or because the write of the count waits for its turn or for marks.
 	unchanged bool
 
 	requeueAfter time.Duration
@@ -189,6 +194,7 @@ func (r *Reconciler) begin(a *v1alpha1.AutoScaler) *evaluation {
 }
 
 func (r *Reconciler) forget(key types.NamespacedName) {
+	r.states.cancelMarking(key)
 	r.states.delete(key)
 	r.unsubscribe(key)
 }
@@ -210,6 +216,7 @@ func (r *Reconciler) evaluate(ctx context.Context, e *evaluation) error {
 			break
 		}
 	}
+	r.restoreMarks(ctx, e)
 	if wait > 0 {
 		e.requeueAfter = min(e.requeueAfter, wait)
 	}
@@ -229,6 +236,7 @@ func (r *Reconciler) validate(_ context.Context, e *evaluation) (bool, error) {
 
 func (r *Reconciler) decide(_ context.Context, e *evaluation) (bool, error) {
 	e.state.recoverWrite(e)
+	r.reportRemovedPods(e)
 	e.base = e.current()
 	o := e.observation(e.base)
 	if e.autoScaler.ForecastMode() == v1alpha1.ForecastScale {
@@ -236,6 +244,7 @@ func (r *Reconciler) decide(_ context.Context, e *evaluation) (bool, error) {
 	}
 	e.decision, e.state.memory = scaling.Decide(&e.policy, &o, e.state.memory)
 	e.trace, e.forecast = spec.Trace(&e.policy, e.schedule, &o, &e.decision), e.describeForecast()
+	e.restartBusyWait()
 	e.observeEffect()
 	e.learnLookahead()
 	e.simulate()

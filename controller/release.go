@@ -59,6 +59,7 @@ func (r *Reconciler) release(ctx context.Context, cached *v1alpha1.ScaleBinding,
 	defer r.locks.lock(client.ObjectKeyFromObject(cached))()
 	b, wait, err := r.Arbiter.Abandoned(ctx, cached.Namespace, cached.Name, cached.Spec.OwnerUID)
 	if b != nil {
+		r.restoreMarksOfBinding(ctx, b)
 		wait, err = r.leave(ctx, b, a)
 	}
 	var broken *binding.InvalidBindingError

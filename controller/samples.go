@@ -73,6 +73,9 @@ func (r *Reconciler) findSources(ctx context.Context, e *evaluation) ([]*v1alpha
 		} else {
 			e.samples[i] = r.checkMetricsAPI(m)
 		}
+		if m.IsBusyOnly() && e.samples[i].Reason == "" && in.profile != nil && in.profile.Spec.PerPod == nil {
+			e.samples[i] = invalid(v1alpha1.ReasonParametersInvalid, spec.NotPerPodMessage(in.profile))
+		}
 		profiles[i] = in.profile
 		in.request = spec.PodRequest(m, in.profile)
 	}
@@ -99,7 +102,7 @@ func (r *Reconciler) gatherPods(ctx context.Context, e *evaluation) map[int]scal
 			problems[i] = problem
 		}
 	}
-	if !needed {
+	if findsBusyPods := r.findBusyPods(ctx, e); !needed && !findsBusyPods {
 		r.releasePods(nameOf(e.autoScaler))
 	}
 	return problems

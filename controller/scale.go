@@ -45,7 +45,7 @@ func (r *Reconciler) scale(ctx context.Context, e *evaluation) (bool, error) {
 	if !e.mayWrite() || e.backingOff() || e.target.replicas == to && !e.target.unset {
 		return true, nil
 	}
-	if !r.hasWriteSlot(e, true) {
+	if to < e.target.replicas && !r.ensureMarks(ctx, e) || !r.hasWriteSlot(e, true) {
 		e.unchanged = true
 		return true, nil
 	}
@@ -63,6 +63,7 @@ func (r *Reconciler) scale(ctx context.Context, e *evaluation) (bool, error) {
 	}
 	e.state.scaled(e, to, version)
 	e.scaled = true
+	e.noteRemoval()
 	r.Telemetry.observeWrite(e)
 	return true, nil
 }

@@ -2,6 +2,7 @@ package controller
 
 import (
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/scaling"
 )
 
 // A dry run keeps a count of its own, as if it had written each decision. So steps, windows and
@@ -41,6 +42,7 @@ func (s *state) endShadow(e *evaluation) {
 		return
 	}
 	s.shadow, s.memory.Scales, s.memory.LastDown = nil, nil, s.lastDown
+	s.memory.BusyWait = scaling.BusyWait{}
 	if stored := e.autoScaler.Status.LastScaleDownTime; s.lastDown.IsZero() && stored != nil {
 		s.memory.LastDown = stored.Time
 	}

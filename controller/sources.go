@@ -28,6 +28,12 @@ type PodSource interface {
 	Release(user types.NamespacedName)
 }
 
+// PodMarker tells a ReplicaSet which pods to remove. [kubepods.Cache] documents the methods.
+type PodMarker interface {
+	SetMarks(ctx context.Context, namespace string, mark, restore []string) error
+	RestoreAll(ctx context.Context, namespace string, q kubepods.Query) error
+}
+
 // subscription is what one evaluation asks of one source.
 type subscription[Query any] struct {
 	queries []Query
@@ -89,6 +95,8 @@ func (e *evaluation) addProfileQueries(to *subscription[prometheus.MetricQuery],
 		return queryError(in.profile, err)
 	}
 	switch past := spec.PastLoadQuery(e.autoScaler, in.profile, live, e.now); {
+	case e.autoScaler.Spec.Metrics[i].IsBusyOnly():
+		in.noHistory = spec.NoHistoryWithoutTarget
 	case len(past) == 0:
 		in.noHistory = noHistoryOfAverage
 	case e.totalMissesRequests(i):

@@ -49,8 +49,11 @@ type state struct {
 	// event is a scale that no event has reported yet.
 	event *scaleEvent
 
-	forecast    forecastState
-	effect      effectState
+	forecast forecastState
+	effect   effectState
+	marks    markState
+	// removal is the last scale-down until it is known which pods it removed.
+	removal     *removal
 	observation observation
 }
 

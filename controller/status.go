@@ -45,6 +45,7 @@ func (e *evaluation) status() *v1alpha1.AutoScalerStatus {
 		}
 		s.Load = spec.Load(e.trace)
 		s.Shadow, s.ScaleDownPendingSince = e.describeShadow(), e.pendingSince()
+		s.Busy = spec.BusyStatus(e.decision.Busy, e.state.memory.BusyWait)
 	}
 	s.Forecast = cmp.Or(e.forecast, s.Forecast)
 	for _, c := range e.conditions() {
@@ -67,6 +68,7 @@ func (e *evaluation) status() *v1alpha1.AutoScalerStatus {
 // clearDecision removes a decision that no later one is going to replace.
 func clearDecision(s *v1alpha1.AutoScalerStatus) {
 	s.RecommendedReplicas, s.DesiredReplicas, s.LastDecision, s.Load, s.ScaleDownPendingSince = nil, nil, nil, "", nil
+	s.Busy = nil
 }
 
 func (e *evaluation) describeTarget(s *v1alpha1.AutoScalerStatus) {
@@ -156,7 +158,9 @@ func (e *evaluation) worthWriting(next *v1alpha1.AutoScalerStatus) bool {
 	if e.now.Sub(before.LastDecision.Time.Time) < spec.RefreshInterval {
 		return false
 	}
-	return next.ScaleDownPendingSince != nil || !apiequality.Semantic.DeepEqual(withoutDecisionTimes(before), withoutDecisionTimes(next))
+	// A restart continues these waits only from a recent decision.
+	waits := next.ScaleDownPendingSince != nil || next.Busy != nil && next.Busy.WaitingSince != nil
+	return waits || !apiequality.Semantic.DeepEqual(withoutDecisionTimes(before), withoutDecisionTimes(next))
 }
 
 // withoutDecisionTimes returns a copy without the times that differ in every decision.
@@ -176,6 +180,9 @@ func (e *evaluation) withoutLoad(next *v1alpha1.AutoScalerStatus) *v1alpha1.Auto
 		steady.LastDecision = before.LastDecision
 	}
 	steady.Load = before.Load
+	if !beginsToWait(before.Busy, next.Busy) {
+		steady.Busy = before.Busy
+	}
 	steady.Forecast = before.Forecast // its condition changes with it
 	steady.RecommendedReplicas, steady.DesiredReplicas = before.RecommendedReplicas, before.DesiredReplicas
 	if scaled := steady.LastSuccessfulScaleTime; scaled == nil || e.now.Sub(scaled.Time) > spec.RefreshInterval {

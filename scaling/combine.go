@@ -73,6 +73,9 @@ func (d *Decision) holdInDoubt(p *Policy, current int32) {
 func (d *Decision) restore(p *Policy, o *Observation, m *Memory) {
 	d.Desired, d.Replicas, d.Rule = p.minAwake(), o.Current, RuleBelowMinReplicas
 	for i := range p.Metrics {
+		if p.Metrics[i].isBusyOnly() {
+			continue
+		}
 		b := &p.Metrics[i].Behavior
 		limited, rule := p.limit(b, p.minAwake(), o.Current, o.Now, m)
 		d.Replicas = max(d.Replicas, limited)

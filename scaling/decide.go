@@ -21,10 +21,13 @@ func Decide(p *Policy, o *Observation, m Memory) (Decision, Memory) {
 	if p.MinReplicas == 0 || o.Current == 0 {
 		d, next := p.awake(o, m)
 		d.activate(p, o, &next)
+		d.spareBusyPods(p, o, &next)
 		return d, next
 	}
 	m.InactiveSince = time.Time{}
-	return p.awake(o, m)
+	d, next := p.awake(o, m)
+	d.spareBusyPods(p, o, &next)
+	return d, next
 }
 
 // awake decides as for a workload that must keep running.
@@ -40,6 +43,10 @@ func (p *Policy) awake(o *Observation, m Memory) (Decision, Memory) {
 func (p *Policy) react(o *Observation, m Memory) (Decision, Memory) {
 	d := Decision{TotalMetrics: len(p.Metrics)}
 	for i := range p.Metrics {
+		if p.Metrics[i].isBusyOnly() {
+			d.ValidMetrics++ // its failure makes pods count as busy, which holds the count only for the wait
+			continue
+		}
 		d.Metrics[i] = p.demand(i, o, &m)
 		p.shape(i, &d, o, &m)
 	}

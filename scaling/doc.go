@@ -67,6 +67,18 @@
 //	replicas     = at least minActive from an idle 0, if a metric is active
 //	               or has been invalid for its MaxAge, or a minimum applies
 //
+// Last, a policy with a busy threshold limits every scale-down, including one to 0:
+//
+//	busy(pod)    = a value is above its threshold; or the     busy.go
+//	               pod runs, was once Ready or busy, and has
+//	               no fresh sample
+//	order        = the order in which the workload removes    removal.go
+//	               pods, idle ones first where marks choose
+//	kept         = the pods from the first busy one in that order on, and at least minActive
+//	replicas     = max(replicas, min(kept, current)) until the scale-down has waited for
+//	               MaxBusyWait. Each removal starts the wait again, but kept is at most
+//	               the maximum once it has held the count above that for MaxBusyWait
+//
 // A count of 0 that is not [Observation.Idle] is a person's, and is never changed.
 //
 // The bounds apply to the demand, before the steps. Apart from 0, the result therefore lies
@@ -85,4 +97,5 @@
 // then waits for a whole window, and an idle workload stays idle. Four times are worth keeping:
 // LastDown and PendingSince, with which a workload loses one replica per window even if the memory
 // is lost all the time, InvalidSince for the fallback, and ActivityKnown for the wake in an outage.
+// So is BusyWait, because a wait that starts again with every restart might never end.
 package scaling

@@ -83,7 +83,7 @@ func (p *Policy) withForecast(o *Observation, m Memory) (Decision, Memory) {
 
 	hasForecastReplicas := o.Current != reactive.Current
 	for i := range min(len(p.Metrics), len(o.Forecasts), len(o.Samples)) {
-		if d.Metrics[i].Validity == Valid {
+		if d.Metrics[i].Validity == Valid && p.Metrics[i].Semantics != NoLoad {
 			p.raiseToForecast(i, &d, o, &m, hasForecastReplicas)
 		}
 	}

@@ -52,6 +52,7 @@ type loop struct {
 	starting        bool
 	assumedStartup  time.Duration
 	unreadyOrdinals []int32
+	pods            *scaling.PodSet
 }
 
 func newLoop(p *scaling.Policy, current int32) *loop {
@@ -62,7 +63,7 @@ func newLoop(p *scaling.Policy, current int32) *loop {
 func (l *loop) at(since time.Duration, samples ...scaling.Sample) scaling.Decision {
 	l.now = start.Add(since)
 	o := observe(l.now, l.current, samples...)
-	o.Forecasts, o.Idle = l.forecasts, l.idles
+	o.Forecasts, o.Idle, o.Pods = l.forecasts, l.idles, l.pods
 	o.Starting, o.AssumedStartup, o.UnreadyOrdinals = l.starting, l.assumedStartup, l.unreadyOrdinals
 	d, m := scaling.Decide(l.policy, o, l.memory)
 	l.memory = m

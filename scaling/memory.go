@@ -29,6 +29,10 @@ type Memory struct {
 	StartingSince time.Time
 	// HadWork is set if there has been a reason to be awake since the workload was last idle.
 	HadWork bool
+	// BusyWait is the wait of a scale-down for busy pods.
+	BusyWait BusyWait
+	// WereBusy names the pods that have been busy but never Ready, in ascending order.
+	WereBusy []string
 	// Scales are the writes that a Step may still count, oldest first.
 	Scales []Scale
 	// Windows[i] belongs to Policy.Metrics[i].
@@ -64,7 +68,7 @@ func (m Memory) Scaled(at time.Time, from, to int32) Memory {
 		return m
 	}
 	if to < from {
-		m.LastDown = at
+		m.LastDown, m.BusyWait.Since = at, time.Time{}
 	}
 	m.Scales = append(slices.Clip(m.Scales), Scale{At: at, Change: to - from})
 	return m

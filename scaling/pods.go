@@ -52,6 +52,16 @@ type Pod struct {
 	PodLevel bool
 	// NoContainer is set if the pod lacks the container that is measured.
 	NoContainer bool
+	// Mark says whether the pod is marked to go first, and DeletionCost is its cost without that mark.
+	Mark         Mark
+	DeletionCost int32
+	// Controller is the name of the object that controls the pod, such as its ReplicaSet.
+	Controller string
+}
+
+// neverReady reports whether the pod has not been Ready yet, as far as its last change tells.
+func (p *Pod) neverReady() bool {
+	return !p.Ready && p.ReadyChanged.Before(p.Started.Add(initialReadinessDelay))
 }
 
 // PodRequest says which request [Pod.Request] is.
@@ -133,6 +143,8 @@ type PodLoad struct {
 	Since time.Time
 	// Skipped explains every pod that is not measured. It takes no part in the decision.
 	Skipped []SkippedPod
+	// Levels is the result of [PodMetric.Levels], for a metric that tells which pods are busy.
+	Levels map[string]float64
 
 	// The pods that are not measured may still be at work. skippedLoad is the sum of the loads that
 	// they report, and silent the number of those that report none.
@@ -171,6 +183,18 @@ func (m *PodMetric) Measure(pods []Pod, usage *Usage, replicas int32, now time.T
 	return load
 }
 
+// Levels returns the load of each pod that has a fresh sample, by name. Unlike [PodMetric.Measure], it
+// leaves no pod out for being unready or new.
+func (m *PodMetric) Levels(pods []Pod, usage *Usage, now time.Time) map[string]float64 {
+	levels := make(map[string]float64, len(pods))
+	for i := range pods {
+		if r := m.read(&pods[i], usage, now); r.missing == "" {
+			levels[pods[i].Name] = r.Load
+		}
+	}
+	return levels
+}
+
 // reading is one pod's usage since a time, or the reason why it is missing.
 type reading struct {
 	PodGroup
@@ -200,7 +224,6 @@ func (m *PodMetric) read(pod *Pod, usage *Usage, now time.Time) reading {
 }
 
 func (m *PodMetric) leftOut(pod *Pod, r *reading) SkipReason {
-	neverReady := !pod.Ready && pod.ReadyChanged.Before(pod.Started.Add(initialReadinessDelay))
 	// A worker that takes a job at once and is unready while it is busy looks as if it had never been Ready.
 	mayHaveWork := m.Work && (r.missing != "" || r.Load > 0)
 	switch {
@@ -208,7 +231,7 @@ func (m *PodMetric) leftOut(pod *Pod, r *reading) SkipReason {
 		return SkipTerminating
 	case pod.Phase == PodPending:
 		return SkipPending
-	case neverReady && !mayHaveWork:
+	case pod.neverReady() && !mayHaveWork:
 		return SkipNeverReady
 	}
 	return ""

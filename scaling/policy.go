@@ -94,7 +94,9 @@ type Metric struct {
 	// Activation is set for a metric that can wake an idle workload. Any other is taken to be
 	// measured in the pods.
 	Activation *Activation
-	Behavior   Behavior
+	// Busy is set for a metric that tells which pods are busy.
+	Busy     *Busy
+	Behavior Behavior
 }
 
 // Freeze forbids moves for a time, such as during maintenance.
@@ -126,6 +128,8 @@ type Policy struct {
 	ScaleToZero              ScaleToZero
 	Freeze                   Freeze
 	Fallback                 Fallback
+	// MaxBusyWait is how long a scale-down waits for busy pods.
+	MaxBusyWait time.Duration
 	// PollInterval is the intended time between two evaluations, above 0.
 	PollInterval time.Duration
 	// Metrics holds 1 to MaxMetrics metrics.
@@ -214,6 +218,8 @@ type Observation struct {
 	// UnreadyOrdinals is for a workload that removes its highest ordinals first, whatever their state. It
 	// has those without a Ready pod, in ascending order and counted from 0.
 	UnreadyOrdinals []int32
+	// Pods is for a policy that spares busy pods. Without it, as in a replay, no pod is busy.
+	Pods *PodSet
 	// Samples[i] answers Policy.Metrics[i]; a missing one is Invalid.
 	Samples []Sample
 	// Forecasts[i] belongs to Policy.Metrics[i]; a missing one is none.
@@ -237,14 +243,18 @@ func (p *Policy) IsValid() bool {
 
 func (p *Policy) validBounds() bool {
 	return p.MinReplicas >= 0 && p.MaxReplicas >= max(1, p.MinReplicas) &&
-		p.ScaleToZero.Cooldown >= 0 && p.ScaleToZero.MinActiveReplicas >= 0
+		p.ScaleToZero.Cooldown >= 0 && p.ScaleToZero.MinActiveReplicas >= 0 && p.MaxBusyWait >= 0
 }
 
-func (m *Metric) valid() bool {
+func (m *Metric) validThresholds() bool {
 	if a := m.Activation; a != nil && (!isLoad(a.Threshold) || a.MaxAge < 0 || m.PerPod != nil || m.Semantics == NoLoad) {
 		return false
 	}
-	return m.TargetPerReplica > 0 && !math.IsInf(m.TargetPerReplica, 0) &&
+	return m.Busy == nil || isLoad(m.Busy.Threshold)
+}
+
+func (m *Metric) valid() bool {
+	return m.validThresholds() && m.TargetPerReplica > 0 && !math.IsInf(m.TargetPerReplica, 0) &&
 		m.Semantics <= NoLoad && (m.Semantics != Backlog || m.Clearance > 0) && m.Behavior.valid()
 }
 

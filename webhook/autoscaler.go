@@ -36,6 +36,8 @@ type AutoScalerValidator struct {
 	Kinds workload.Kinds
 	// MetricsAPIs are the optional metrics APIs that the platform has enabled.
 	MetricsAPIs v1alpha1.MetricsAPIs
+	// MarkPods is set if the platform lets the operator mark the pods that a scale-down should remove.
+	MarkPods bool
 	// Rules of the platform, or nil.
 	Rules *rules.Set
 	// Access reviews takeovers of replica counts; nil: they need no permission.

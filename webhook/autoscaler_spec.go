@@ -3,6 +3,7 @@ package webhook
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -61,7 +62,7 @@ func profileErrors(a *v1alpha1.AutoScaler, i int, p *v1alpha1.MetricProfile) fie
 		path := field.NewPath("spec", "metrics").Index(i).Child("metricProfileRef")
 		return field.ErrorList{field.Forbidden(path, fmt.Sprintf("MetricProfile %q does not allow namespace %q; ask its administrator to add it to allowedNamespaces", p.Name, a.Namespace))}
 	}
-	return append(spec.CheckParameters(a, i, p), spec.CheckActivation(a, i, p)...)
+	return slices.Concat(spec.CheckParameters(a, i, p), spec.CheckActivation(a, i, p), spec.CheckBusy(a, i, p))
 }
 
 // evaluateRules adds the errors and warnings of the platform's rules. It looks up the namespace and its

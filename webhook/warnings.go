@@ -29,7 +29,7 @@ func (v *AutoScalerValidator) warnings(ctx context.Context, a *v1alpha1.AutoScal
 	if a.Spec.DryRun && errors.As(v.Managers.Find(ctx, a.Namespace, string(targetOf(a))), &manager) {
 		warnings = append(warnings, fmt.Sprintf(warnDryRun, manager.Reason()))
 	}
-	return slices.Concat(v.metricWarnings(ctx, a), v.verticalWarnings(ctx, a), warnings, v.targetWarnings(ctx, a), specWarnings(a, v.Arbiter.Clock.Now()), r.warnings)
+	return slices.Concat(v.metricWarnings(ctx, a), v.orderWarnings(a), v.verticalWarnings(ctx, a), warnings, v.targetWarnings(ctx, a), specWarnings(a, v.Arbiter.Clock.Now()), r.warnings)
 }
 
 // holds reports whether the cache knows an AutoScaler as the owner of its workload's replica count.

@@ -18,7 +18,7 @@ const warnOutOfReach = "spec.metrics[%d]: scaling up needs more than %s, but a p
 // ceilingWarnings warns if saturated pods stay within the tolerance of metric i, which then never scales up. The
 // pod is nil if it is not known.
 func ceilingWarnings(a *v1alpha1.AutoScaler, i int, measure *scaling.PodMetric, request scaling.PodRequest, pod func() *corev1.Pod) []string {
-	if measure == nil || request.Resource != string(v1alpha1.ResourceCPU) || pod() == nil {
+	if measure == nil || a.Spec.Metrics[i].IsBusyOnly() || request.Resource != string(v1alpha1.ResourceCPU) || pod() == nil {
 		return nil
 	}
 	// Targets and tolerances depend neither on the profiles nor on the time.

@@ -68,6 +68,10 @@ type AutoScalerStatus struct {
 	// forecast describes the expected load. It is set only if spec.forecast is enabled.
 	// +optional
 	Forecast *ForecastStatus `json:"forecast,omitempty"`
+	// busy describes the busy pods, and the scale-down that waits for them. It is set only if a metric has a
+	// busyThreshold. While the replica count stays the same, it can be up to 5 minutes old.
+	// +optional
+	Busy *BusyStatus `json:"busy,omitempty"`
 	// conditions describe the state of the AutoScaler. Ready, Bound, TargetAvailable, MetricsAvailable,
 	// AbleToScale and ScalingLimited are always present. ScalingEffective is present with a per-pod
 	// metric or an average, and ForecastUseful with a forecast. See docs/conditions.md for their
@@ -76,6 +80,29 @@ type AutoScalerStatus struct {
 	// +listMapKey=type
 	// +optional
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
+}
+
+// BusyStatus describes the pods that a scale-down spares.
+type BusyStatus struct {
+	// count is the number of busy pods.
+	Count int32 `json:"count"`
+	// unmeasured is how many of them count as busy only because they have no fresh sample.
+	// +optional
+	Unmeasured int32 `json:"unmeasured,omitempty"`
+	// names are the names of the first ten busy pods.
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=10
+	// +optional
+	Names []string `json:"names,omitempty"`
+	// waitingSince is when the scale-down began to wait. The wait starts again whenever pods are removed.
+	// +optional
+	WaitingSince *metav1.Time `json:"waitingSince,omitempty"`
+	// aboveMaxSince is when busy pods began to keep the count above maxReplicas. This wait never starts again.
+	// +optional
+	AboveMaxSince *metav1.Time `json:"aboveMaxSince,omitempty"`
+	// deadline is when busy pods are removed at the latest. It is set while they hold up a scale-down.
+	// +optional
+	Deadline *metav1.Time `json:"deadline,omitempty"`
 }
 
 // ScaleUp is a write that added replicas.

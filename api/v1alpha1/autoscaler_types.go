@@ -1,6 +1,7 @@
 package v1alpha1
 
 import (
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -18,6 +19,8 @@ const (
 	DefaultMinReplicas = 1
 	// DefaultPodWarmupSeconds is the same as the HPA controller's CPU initialization period.
 	DefaultPodWarmupSeconds = 300
+	// DefaultMaxBusyWaitSeconds is two hours.
+	DefaultMaxBusyWaitSeconds = 7200
 )
 
 // MaxReplicasCeiling is the schema's maximum for maxReplicas. The operator's configuration has a lower one.
@@ -76,6 +79,7 @@ type AutoScalerList struct {
 // +kubebuilder:validation:XValidation:rule="has(self.metrics) && size(self.metrics) > 0 || has(self.schedules) && size(self.schedules) > 0",message="add at least one metric, or a schedule to scale by time alone",fieldPath=".metrics"
 // +kubebuilder:validation:XValidation:rule="!has(self.scaleToZero) || self.minReplicas == 0",message="needs minReplicas: 0; set that, or leave this out",fieldPath=".scaleToZero"
 // +kubebuilder:validation:XValidation:rule="!has(self.scaleToZero) || !has(self.scaleToZero.minActiveReplicas) || self.scaleToZero.minActiveReplicas <= self.maxReplicas",message="minActiveReplicas must be at most maxReplicas",fieldPath=".scaleToZero.minActiveReplicas"
+// +kubebuilder:validation:XValidation:rule="!has(self.maxBusyWaitSeconds) || has(self.metrics) && self.metrics.exists(m, has(m.busyThreshold))",message="no metric tells which pods are busy; set busyThreshold on a per-pod metric, or leave this out",fieldPath=".maxBusyWaitSeconds"
 type AutoScalerSpec struct {
 	// targetRef is the workload to scale, in the same namespace.
 	// +required
@@ -148,6 +152,14 @@ type AutoScalerSpec struct {
 	// +optional
 	PodWarmupSeconds *int32 `json:"podWarmupSeconds,omitempty"`
 
+	// maxBusyWaitSeconds is how long a scale-down waits for busy pods before it removes them, 0 to 172800
+	// (48 hours). With 0, idle pods still go first, but a scale-down never waits. It needs a metric with a
+	// busyThreshold. Defaults to 7200.
+	// +kubebuilder:validation:Minimum=0
+	// +kubebuilder:validation:Maximum=172800
+	// +optional
+	MaxBusyWaitSeconds *int32 `json:"maxBusyWaitSeconds,omitempty"`
+
 	// behavior limits how fast the replica count changes. A metric can override it with its own.
 	// +optional
 	Behavior *Behavior `json:"behavior,omitempty"`
@@ -214,6 +226,11 @@ func (a *AutoScaler) StartsIdle() bool {
 // IgnoresManifestZero reports whether a count of 0 from an update of the workload is no stop.
 func (a *AutoScaler) IgnoresManifestZero() bool {
 	return a.Spec.ScaleToZero != nil && a.Spec.ScaleToZero.IgnoreManifestZero
+}
+
+// SparesBusyPods reports whether a metric has a busyThreshold.
+func (a *AutoScaler) SparesBusyPods() bool {
+	return slices.ContainsFunc(a.Spec.Metrics, func(m MetricSpec) bool { return m.BusyThreshold != "" })
 }
 
 // ClaimPolicy determines what happens if something else already scales the workload.

@@ -37,19 +37,21 @@ func (b *ScaleBinding) UnmarshalJSON(data []byte) error {
 	return err
 }
 
-// UnmarshalJSON implements json.Unmarshaler. It accepts numbers for targetPerReplica and activationThreshold.
+// UnmarshalJSON implements json.Unmarshaler. It accepts numbers for targetPerReplica and the thresholds.
 func (m *MetricSpec) UnmarshalJSON(data []byte) error {
 	type plain MetricSpec
 	var decoded struct {
 		plain
 		TargetPerReplica    Quantity `json:"targetPerReplica"`
 		ActivationThreshold Quantity `json:"activationThreshold"`
+		BusyThreshold       Quantity `json:"busyThreshold"`
 	}
 	if err := kjson.Unmarshal(data, &decoded); err != nil {
 		return err
 	}
 	*m = MetricSpec(decoded.plain)
 	m.TargetPerReplica, m.ActivationThreshold = string(decoded.TargetPerReplica), string(decoded.ActivationThreshold)
+	m.BusyThreshold = string(decoded.BusyThreshold)
 	return nil
 }
 

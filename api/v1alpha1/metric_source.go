@@ -67,6 +67,12 @@ func (m *MetricSpec) SourceResource() (resource ResourceName, container string) 
 // SourceIsPerPod reports whether the source has a value for each pod. For a MetricProfile, the profile says so.
 func (m *MetricSpec) SourceIsPerPod() bool { return m.source().isPerPod }
 
+// IsBusyOnly reports whether the metric has a busyThreshold and no target, so that it asks for no replicas.
+func (m *MetricSpec) IsBusyOnly() bool {
+	target := m.SourceTarget()
+	return m.BusyThreshold != "" && m.TargetPerReplica == "" && (target == nil || *target == MetricTarget{})
+}
+
 // TargetText returns the metric's target as it is written, in the unit of its load.
 func (m *MetricSpec) TargetText() string {
 	switch target := m.SourceTarget(); {

@@ -28,7 +28,11 @@ const (
 //
 // +kubebuilder:validation:XValidation:rule="[has(self.metricProfileRef), has(self.resource), has(self.containerResource), has(self.pods), has(self.object), has(self.external)].exists_one(set, set)",message="set exactly one source: metricProfileRef, resource, containerResource, pods, object or external"
 // +kubebuilder:validation:XValidation:rule="!has(self.type) || self.type == (has(self.resource) ? 'Resource' : has(self.containerResource) ? 'ContainerResource' : has(self.pods) ? 'Pods' : has(self.object) ? 'Object' : has(self.external) ? 'External' : 'Prometheus')",message="does not match the source that is set; correct it, or leave it out",fieldPath=".type"
-// +kubebuilder:validation:XValidation:rule="has(self.metricProfileRef) == has(self.targetPerReplica)",message="is required with metricProfileRef, and allowed only there; the other sources have their own target",fieldPath=".targetPerReplica"
+// +kubebuilder:validation:XValidation:rule="has(self.metricProfileRef) == has(self.targetPerReplica) || has(self.metricProfileRef) && has(self.busyThreshold)",message="is required with metricProfileRef, and allowed only there; the other sources have their own target",fieldPath=".targetPerReplica"
+// +kubebuilder:validation:XValidation:rule="!has(self.resource) || has(self.resource.target) || has(self.busyThreshold)",message="set a target; only a metric with a busyThreshold can do without",fieldPath=".resource.target",reason=FieldValueRequired
+// +kubebuilder:validation:XValidation:rule="!has(self.containerResource) || has(self.containerResource.target) || has(self.busyThreshold)",message="set a target; only a metric with a busyThreshold can do without",fieldPath=".containerResource.target",reason=FieldValueRequired
+// +kubebuilder:validation:XValidation:rule="!has(self.pods) || has(self.pods.target) || has(self.busyThreshold)",message="set a target; only a metric with a busyThreshold can do without",fieldPath=".pods.target",reason=FieldValueRequired
+// +kubebuilder:validation:XValidation:rule="!has(self.busyThreshold) || !has(self.object) && !has(self.external)",message="this metric is measured outside the pods, so it cannot tell which of them are busy; move busyThreshold to a per-pod metric, such as CPU or the jobs in progress",fieldPath=".busyThreshold"
 // +kubebuilder:validation:XValidation:rule="has(self.metricProfileRef) || !has(self.parameters)",message="are for a metric with metricProfileRef; leave them out",fieldPath=".parameters"
 type MetricSpec struct {
 	// name identifies the metric. It must be unique within the AutoScaler.
@@ -71,6 +75,18 @@ type MetricSpec struct {
 	// +kubebuilder:validation:XValidation:rule="type(self) != int || self >= 0 && self <= 999999999999",message="must be 0 or more and have at most 12 digits; use a suffix such as T or Ti for more"
 	// +optional
 	ActivationThreshold string `json:"activationThreshold,omitempty"`
+
+	// busyThreshold is the value above which a pod is busy, so that a scale-down spares it. The metric must
+	// have a value for each pod. The threshold is a quantity in the unit of the target, which is a percentage
+	// of the request for Utilization. A metric with a busyThreshold may omit its target. It then asks for no
+	// replicas, and the threshold is in the metric's own unit, for example 200m for CPU.
+	// +kubebuilder:validation:Type=""
+	// +kubebuilder:validation:XIntOrString
+	// +kubebuilder:validation:MaxLength=21
+	// +kubebuilder:validation:Pattern=`^(0|[1-9][0-9]{0,11})(\.[0-9]{1,6})?([mkMGT]|[KMGT]i)?$`
+	// +kubebuilder:validation:XValidation:rule="type(self) != int || self >= 0 && self <= 999999999999",message="must be 0 or more and have at most 12 digits; use a suffix such as T or Ti for more"
+	// +optional
+	BusyThreshold string `json:"busyThreshold,omitempty"`
 
 	// resource is the CPU or memory usage of the pods. It needs metrics-server, but no Prometheus.
 	// +optional
@@ -126,19 +142,20 @@ const (
 
 // ResourceMetricSource is the usage of a resource by each pod.
 //
-// +kubebuilder:validation:XValidation:rule="self.target.type != 'Value'",message="must be Utilization or AverageValue for a resource",fieldPath=".target.type"
+// +kubebuilder:validation:XValidation:rule="!has(self.target) || self.target.type != 'Value'",message="must be Utilization or AverageValue for a resource",fieldPath=".target.type"
 type ResourceMetricSource struct {
 	// name is the name of the resource.
 	// +required
 	Name ResourceName `json:"name"`
-	// target is the target value. Its type must be Utilization or AverageValue.
-	// +required
-	Target MetricTarget `json:"target"`
+	// target is the target value. Its type must be Utilization or AverageValue. It is required unless the
+	// metric has a busyThreshold.
+	// +optional
+	Target MetricTarget `json:"target,omitzero"`
 }
 
 // ContainerResourceMetricSource is the usage of a resource by one container of each pod.
 //
-// +kubebuilder:validation:XValidation:rule="self.target.type != 'Value'",message="must be Utilization or AverageValue for a resource",fieldPath=".target.type"
+// +kubebuilder:validation:XValidation:rule="!has(self.target) || self.target.type != 'Value'",message="must be Utilization or AverageValue for a resource",fieldPath=".target.type"
 type ContainerResourceMetricSource struct {
 	// name is the name of the resource.
 	// +required
@@ -147,21 +164,23 @@ type ContainerResourceMetricSource struct {
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$`
 	// +required
 	Container string `json:"container"`
-	// target is the target value. Its type must be Utilization or AverageValue.
-	// +required
-	Target MetricTarget `json:"target"`
+	// target is the target value. Its type must be Utilization or AverageValue. It is required unless the
+	// metric has a busyThreshold.
+	// +optional
+	Target MetricTarget `json:"target,omitzero"`
 }
 
 // PodsMetricSource is a metric that has a value for each pod.
 //
-// +kubebuilder:validation:XValidation:rule="self.target.type == 'AverageValue'",message="must be AverageValue for a metric of pods",fieldPath=".target.type"
+// +kubebuilder:validation:XValidation:rule="!has(self.target) || self.target.type == 'AverageValue'",message="must be AverageValue for a metric of pods",fieldPath=".target.type"
 type PodsMetricSource struct {
 	// metric identifies the metric by name and selector.
 	// +required
 	Metric MetricIdentifier `json:"metric"`
-	// target is the target value. Its type must be AverageValue.
-	// +required
-	Target MetricTarget `json:"target"`
+	// target is the target value. Its type must be AverageValue. It is required unless the metric has a
+	// busyThreshold.
+	// +optional
+	Target MetricTarget `json:"target,omitzero"`
 }
 
 // ObjectMetricSource is a metric that describes one object, for example an Ingress.

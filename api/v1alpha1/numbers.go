@@ -43,7 +43,7 @@ func ParsePositiveDecimal(s string) (float64, error) {
 	return parseWithSuffix(s)
 }
 
-// ParseThreshold returns the value of an activationThreshold. It is finite and not negative.
+// ParseThreshold returns the value of an activationThreshold or a busyThreshold. It is finite and not negative.
 func ParseThreshold(s string) (float64, error) {
 	if !threshold.MatchString(s) {
 		return 0, errThreshold

@@ -16,7 +16,7 @@ import (
 // by the name of their parent.
 var numberFields = map[string][]string{
 	"spec":              {"metrics", "behavior"},
-	"metrics":           {"targetPerReplica", "activationThreshold", "resource", "containerResource", "pods", "object", "external", "behavior"},
+	"metrics":           {"targetPerReplica", "activationThreshold", "busyThreshold", "resource", "containerResource", "pods", "object", "external", "behavior"},
 	"resource":          {"target"},
 	"containerResource": {"target"},
 	"pods":              {"target"},
@@ -45,7 +45,7 @@ func (n rawNumber) check(text string) (err error) {
 	switch {
 	case n.isStep():
 		_, _, err = ParseStep(intstr.FromString(text))
-	case n.name == "activationThreshold":
+	case n.name == "activationThreshold", n.name == "busyThreshold":
 		_, err = ParseThreshold(text)
 	default:
 		_, err = ParsePositiveDecimal(text)

@@ -60,7 +60,16 @@ func (w *Workload) podCount() (pods int32, reported bool) {
 }
 
 // HasOrdinals reports whether a scale-down removes the pods with the highest ordinals, whatever their state.
-func (w *Workload) HasOrdinals() bool { return w.Kind.GroupKind() == statefulSetKind }
+func (w *Workload) HasOrdinals() bool { return w.Kind.HasOrdinals() }
+
+// HasOrdinals is like [Workload.HasOrdinals], for every workload of this kind.
+func (k Kind) HasOrdinals() bool { return k.GroupKind() == statefulSetKind }
+
+// HonorsDeletionCost reports whether a ReplicaSet picks the pods that a scale-down of this kind removes.
+func (k Kind) HonorsDeletionCost() bool {
+	_, throughReplicaSets := hashLabels[k.GroupKind()]
+	return throughReplicaSets || k.GroupKind() == replicaSetKind
+}
 
 // PodNames returns the names that the pods of a workload with ordinals have at a replica count, in their order.
 func (w *Workload) PodNames(replicas int32) []string {

@@ -129,8 +129,8 @@ func (p *operator) addWebhooks() error {
 	autoscalers := &webhook.AutoScalerValidator{
 		Cached: p.workloads, Live: p.mgr.GetAPIReader(), Kinds: p.config.Kinds(), Arbiter: p.arbiter, Managers: p.managers,
 		Limits: p.config.Limits, MetricsAPIs: p.config.MetricsAPIs, Defaults: p.config.Defaults.Defaults, Rules: platformRules, FieldManager: controller.FieldManager,
-		Namespaces: p.options.watchNamespaces,
-		Vertical:   &webhook.VerticalAutoscalers{API: p.clientset.RESTClient(), Access: p.clientset.AuthorizationV1().SubjectAccessReviews()},
+		Namespaces: p.options.watchNamespaces, MarkPods: p.config.MarkPods,
+		Vertical: &webhook.VerticalAutoscalers{API: p.clientset.RESTClient(), Access: p.clientset.AuthorizationV1().SubjectAccessReviews()},
 	}
 	if p.config.Claims.RequirePermission {
 		autoscalers.Access = p.clientset.AuthorizationV1().SubjectAccessReviews()
@@ -151,6 +151,9 @@ func (p *operator) addReconcilers(source *prometheus.Client) error {
 		Events: p.mgr.GetEventRecorder(controller.FieldManager), Limits: p.config.Limits, Clock: clock.RealClock{},
 		Jitter: func(d time.Duration) time.Duration { return wait.Jitter(d, 0.05) },
 	})
+	if p.config.MarkPods {
+		autoscalers.Marker = pods
+	}
 	sampler := prometheus.NewSampler(source, prometheus.SamplerOptions{
 		Clock: clock.RealClock{}, Jitter: rand.Float64, Wake: autoscalers.Wake, Observe: autoscalers.Telemetry.Queried,
 		Log: func(q *prometheus.Query, text string) {

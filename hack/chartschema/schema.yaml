@@ -234,6 +234,7 @@ properties:
         properties:
           custom: {type: boolean}
           external: {type: boolean}
+      markPods: {type: boolean}
       managers:
         type: array
         items:

@@ -17,6 +17,9 @@ type pod struct {
 	scaling.Pod
 	labels     labels.Set
 	controller unique.Handle[controller]
+	// version is the resourceVersion, and hasCost is set if the pod has a deletion cost apart from a mark.
+	version string
+	hasCost bool
 	// own are the pod-level requests.
 	own requests
 	// containers are those that run for the pod's whole life, including native sidecars.
@@ -54,7 +57,9 @@ func reduce(from *corev1.Pod) *pod {
 			p.Ready, p.ReadyChanged = c.Status == corev1.ConditionTrue, c.LastTransitionTime.Time
 		}
 	}
-	p.controller = controllerOf(from)
+	p.controller, p.version = controllerOf(from), from.ResourceVersion
+	p.Controller = p.controller.Value().name
+	p.readMark(from.Annotations)
 	p.Crashed = !p.Ready && slices.ContainsFunc(from.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return hasCrashed(&c, p.ReadyChanged) })
 	if from.Spec.Resources != nil {
 		p.own = requestsOf(from.Spec.Resources, from.Status.Resources)

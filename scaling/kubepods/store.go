@@ -168,3 +168,10 @@ func (s *store) remove(name string) {
 		}
 	}
 }
+
+// get returns nil for a pod that is not known.
+func (s *store) get(name string) *pod {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	return s.byName[name]
+}

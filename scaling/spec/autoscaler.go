@@ -3,6 +3,7 @@ package spec
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/validation/field"
@@ -45,7 +46,7 @@ func ValidateAutoScaler(a *v1alpha1.AutoScaler, limits v1alpha1.Limits) field.Er
 			errs = append(errs, field.Invalid(path.Child("timeZone"), s.TimeZone, zoneErr.Error()))
 		}
 	}
-	return append(errs, activationErrors(path, a)...)
+	return slices.Concat(errs, activationErrors(path, a), busyErrors(path, a))
 }
 
 func undecodable(message string) *field.Error {

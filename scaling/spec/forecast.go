@@ -16,6 +16,8 @@ const maxPastBytes = 32 << 20
 const (
 	// NoHistoryInAPI applies to every metric without a MetricProfile.
 	NoHistoryInAPI = "Kubernetes' metrics APIs keep no history; use a MetricProfile, such as the chart's cpu"
+	// NoHistoryWithoutTarget applies to a metric that only tells which pods are busy.
+	NoHistoryWithoutTarget = "it has no target, so it asks for no replicas"
 	// NoHistoryOfAverage applies to an average from which the total load cannot be derived.
 	NoHistoryOfAverage = "the number of pods in the average is not known; " +
 		"use a MetricProfile with a total, or with an outermost avg over series with the label pod"
@@ -26,6 +28,9 @@ const (
 func NoHistory(a *v1alpha1.AutoScaler, i int, profile *v1alpha1.MetricProfile) string {
 	if a.Spec.Metrics[i].SourceType() != v1alpha1.MetricTypePrometheus {
 		return NoHistoryInAPI
+	}
+	if a.Spec.Metrics[i].IsBusyOnly() {
+		return NoHistoryWithoutTarget
 	}
 	if profile == nil {
 		return ""

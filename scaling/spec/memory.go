@@ -1,6 +1,7 @@
 package spec
 
 import (
+	"cmp"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -24,11 +25,13 @@ func Memory(a *v1alpha1.AutoScaler, now time.Time) scaling.Memory {
 		// An outage goes on across restarts, or frequent ones would keep the workload at 0.
 		m.ActivityKnown = timeOf(&available.LastTransitionTime, now)
 	}
+	busy := cmp.Or(s.Busy, &v1alpha1.BusyStatus{})
+	m.BusyWait.AboveMaxSince, m.WereBusy = timeOf(busy.AboveMaxSince, now), busy.Names
 	// The demand since an older decision is not known.
 	if s.LastDecision == nil || a.Generation != s.ObservedGeneration || now.Sub(s.LastDecision.Time.Time) > 2*RefreshInterval {
 		return m
 	}
-	m.PendingSince = timeOf(s.ScaleDownPendingSince, now)
+	m.PendingSince, m.BusyWait.Since = timeOf(s.ScaleDownPendingSince, now), timeOf(busy.WaitingSince, now)
 	// One metric may have been invalid before the others. The fallback then comes earlier, which only
 	// adds replicas.
 	if failing && s.RecommendedReplicas == nil {

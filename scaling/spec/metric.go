@@ -13,6 +13,13 @@ import (
 // metric translates metric i of an AutoScaler.
 func metric(a *v1alpha1.AutoScaler, i int, profile *v1alpha1.MetricProfile) (scaling.Metric, error) {
 	m := &a.Spec.Metrics[i]
+	busy, err := busyOf(m)
+	if err != nil {
+		return scaling.Metric{}, fmt.Errorf("spec.metrics[%d].busyThreshold: %w", i, err)
+	}
+	if m.IsBusyOnly() {
+		return busyOnlyMetric(a, i, profile, busy)
+	}
 	target, err := targetOf(m)
 	if err != nil {
 		return scaling.Metric{}, fmt.Errorf("spec.metrics[%d].%w", i, err)
@@ -30,21 +37,27 @@ func metric(a *v1alpha1.AutoScaler, i int, profile *v1alpha1.MetricProfile) (sca
 		Key:              key(m, profile, limits.UpStabilization, limits.DownStabilization),
 		TargetPerReplica: target,
 		PerPod:           PodMetric(a, m, profile),
+		Busy:             busy,
 		Behavior:         limits,
 	}
-	switch t := m.SourceTarget(); {
-	case t != nil && t.Type == v1alpha1.TargetValue:
-		translated.Semantics = scaling.PerReplicaAverage
-	// A profile that was stored without admission can lack the clearance time. The sample of its
-	// metric is invalid then, but the policy must be valid.
-	case t == nil && profile != nil && (profile.Spec.Semantics != v1alpha1.SemanticsBacklog || profile.Spec.ClearanceSeconds > 0):
-		translated.Semantics = semantics[profile.Spec.Semantics]
-		translated.Clearance = seconds(profile.Spec.ClearanceSeconds)
-	}
+	translated.Semantics, translated.Clearance = semanticsOf(m, profile)
 	if err := setActivation(&translated, a, m); err != nil {
 		return scaling.Metric{}, fmt.Errorf("spec.metrics[%d].activationThreshold: %w", i, err)
 	}
 	return translated, nil
+}
+
+// semanticsOf returns what a metric's value means, and the clearance time of a backlog.
+func semanticsOf(m *v1alpha1.MetricSpec, profile *v1alpha1.MetricProfile) (scaling.Semantics, time.Duration) {
+	switch t := m.SourceTarget(); {
+	case t != nil && t.Type == v1alpha1.TargetValue:
+		return scaling.PerReplicaAverage, 0
+	// A profile that was stored without admission can lack the clearance time. The sample of its
+	// metric is invalid then, but the policy must be valid.
+	case t == nil && profile != nil && (profile.Spec.Semantics != v1alpha1.SemanticsBacklog || profile.Spec.ClearanceSeconds > 0):
+		return semantics[profile.Spec.Semantics], seconds(profile.Spec.ClearanceSeconds)
+	}
+	return scaling.Total, 0
 }
 
 // scheduleMetric stands in for the metrics of an AutoScaler that has only schedules.

@@ -29,6 +29,7 @@ func Policy(a *v1alpha1.AutoScaler, profiles []*v1alpha1.MetricProfile, now time
 		MaxReplicas:  schedule.MaxReplicas,
 		Freeze:       schedule.Freeze,
 		PollInterval: PollInterval(a),
+		MaxBusyWait:  maxBusyWait(a),
 		Metrics:      make([]scaling.Metric, len(a.Spec.Metrics)),
 	}
 	if f := a.Spec.Fallback; f != nil {

@@ -34,6 +34,10 @@ func Trace(p *scaling.Policy, schedule Schedule, o *scaling.Observation, d *scal
 			continue
 		}
 		sample, validity := &o.Samples[i], m.Validity
+		if p.Metrics[i].Semantics == scaling.NoLoad {
+			describeBusyOnly(&t.Metrics[i], sample)
+			continue
+		}
 		if o.Current == 0 && p.Metrics[i].Activation == nil { // there are no pods to measure
 			sample, validity = &scaling.Sample{}, scaling.Invalid
 		}

@@ -167,7 +167,11 @@ func TestTheGuardKnowsTheAccountOfThePods(t *testing.T) {
 		t.Helper()
 		account := ofKind[appsv1.Deployment](t, objects, "Deployment")[0].Spec.Template.Spec.ServiceAccountName
 		for _, policy := range ofKind[admissionv1.ValidatingAdmissionPolicy](t, objects, "ValidatingAdmissionPolicy") {
-			assert.Contains(t, policy.Spec.MatchConditions[0].Expression, `request.userInfo.username != "system:serviceaccount:`+chart.Namespace+":"+account+`"`, policy.Name)
+			operator := "!="
+			if strings.HasSuffix(policy.Name, "-pod-marks") { // it limits the operator, and nobody else
+				operator = "=="
+			}
+			assert.Contains(t, policy.Spec.MatchConditions[0].Expression, "request.userInfo.username "+operator+` "system:serviceaccount:`+chart.Namespace+":"+account+`"`, policy.Name)
 		}
 	})
 }

@@ -122,6 +122,7 @@ func TestMetricsRights(t *testing.T) {
 		"are for pods and their usage by default": {nil, nil, chart.Name},
 		"include custom metrics if enabled":       {[]string{custom}, adapterRights[:1], chart.Name},
 		"include external metrics if enabled":     {[]string{external}, adapterRights[1:], chart.Name},
+		"include the patch of pods if enabled":    {[]string{"config.markPods=true"}, []string{"patch pods."}, chart.Name},
 		"are limited to the watched namespaces":   {[]string{custom, external, "watchNamespaces={shop}"}, adapterRights, chart.Name + "-namespaced"},
 	} {
 		t.Run(name, func(t *testing.T) {

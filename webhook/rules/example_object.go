@@ -110,12 +110,12 @@ func example(name string) *v1alpha1.AutoScaler {
 		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name},
 		Spec: v1alpha1.AutoScalerSpec{
 			TargetRef:   v1alpha1.TargetReference{Name: name, APIVersion: "apps/v1", Kind: "Deployment"},
-			MinReplicas: 2, MaxReplicas: 20, PollIntervalSeconds: 15, PodWarmupSeconds: new(int32(300)),
+			MinReplicas: 2, MaxReplicas: 20, PollIntervalSeconds: 15, PodWarmupSeconds: new(int32(300)), MaxBusyWaitSeconds: new(int32(7200)),
 			Paused: true, PausedUntil: &metav1.Time{Time: time.Unix(0, 0)}, PauseReason: "example",
 			DryRun: true, ClaimPolicy: v1alpha1.ClaimReject,
 			Metrics: []v1alpha1.MetricSpec{{
 				Name: "load", Type: v1alpha1.MetricTypePrometheus, MetricProfileRef: "example",
-				TargetPerReplica: "100", ActivationThreshold: "0", MaxAgeSeconds: 60,
+				TargetPerReplica: "100", ActivationThreshold: "0", BusyThreshold: "0", MaxAgeSeconds: 60,
 				Parameters: map[string]string{"example": "example"}, Behavior: exampleBehavior(),
 				Resource:          &v1alpha1.ResourceMetricSource{Name: v1alpha1.ResourceCPU, Target: target},
 				ContainerResource: &v1alpha1.ContainerResourceMetricSource{Name: v1alpha1.ResourceCPU, Container: "example", Target: target},

@@ -39,12 +39,12 @@ func TestTheExampleHasEveryFieldOfASpec(t *testing.T) {
 
 func TestAFieldThatNoAutoScalerHasStopsTheStart(t *testing.T) {
 	for name, tc := range map[string]struct{ expression, want string }{
-		"misspelled":                        {"object.spec.maxReplica <= 10", `at 1:12: object.spec has no field "maxReplica"; it has behavior, claimPolicy, dryRun, fallback, forecast, maxReplicas,`},
+		"misspelled":                        {"object.spec.maxReplica <= 10", `at 1:12: object.spec has no field "maxReplica"; it has behavior, claimPolicy, dryRun, fallback, forecast, maxBusyWaitSeconds, maxReplicas,`},
 		"where the example does not get to": {"object.spec.minReplicas > 0 || object.spec.maxReplica <= 10", `at 1:43: object.spec has no field "maxReplica"`},
 		"read by has()":                     {"!has(object.spec.pause)", `object.spec has no field "pause"`},
 		"read as optional":                  {"!object.spec.?pause.orValue(false)", `object.spec has no field "pause"`},
 		"read by its name in quotes":        {"object.spec['pause']", `object.spec has no field "pause"`},
-		"of a metric":                       {"object.spec.metrics.all(m, m.maxAge < 60)", `object.spec.metrics[] has no field "maxAge"; it has activationThreshold, behavior, containerResource, external, maxAgeSeconds,`},
+		"of a metric":                       {"object.spec.metrics.all(m, m.maxAge < 60)", `object.spec.metrics[] has no field "maxAge"; it has activationThreshold, behavior, busyThreshold, containerResource, external, maxAgeSeconds,`},
 		"of one metric":                     {"object.spec.metrics[0].maxAge < 60", `object.spec.metrics[] has no field "maxAge"`},
 		"of a metric's behavior":            {"object.spec.metrics.exists(m, has(m.behavior) && m.behavior.window > 3)", `object.spec.metrics[].behavior has no field "window"`},
 		"by index and value":                {"object.spec.metrics.all(i, m, i >= 0 && m.maxAge < 60)", `object.spec.metrics[] has no field "maxAge"`},

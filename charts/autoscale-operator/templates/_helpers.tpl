@@ -176,9 +176,12 @@ namespaceSelector:
 {{ $section }}: {{- if $value }}{{ toYaml $value | nindent 2 }}{{ else }} []{{ end }}
 {{- end }}
 {{- end }}
-{{- /* Left out while it is off, because a pod of an older version that restarts during an upgrade would reject it. */}}
+{{- /* These are left out while they are off, because a pod of an older version that restarts during an upgrade would reject them. */}}
 {{- if or (.Values.config.metricsAPIs).custom (.Values.config.metricsAPIs).external }}
 metricsAPIs: {{- toYaml .Values.config.metricsAPIs | nindent 2 }}
+{{- end }}
+{{- if .Values.config.markPods }}
+markPods: true
 {{- end }}
 {{- end -}}
 

@@ -235,6 +235,12 @@ rules:
 - apiGroups: [""]
   resources: [pods]
   verbs: [list, watch]
+{{- if .Values.config.markPods }}
+# The deletion cost of the pods that a scale-down should remove. An admission policy rejects any other change.
+- apiGroups: [""]
+  resources: [pods]
+  verbs: [patch]
+{{- end }}
 - apiGroups: [metrics.k8s.io]
   resources: [pods]
   verbs: [list]

@@ -26,6 +26,8 @@ type Config struct {
 	Endpoints []prometheus.Endpoint `yaml:"endpoints"`
 	// MetricsAPIs are the optional metrics APIs that AutoScalers may read.
 	MetricsAPIs v1alpha1.MetricsAPIs `yaml:"metricsAPIs"`
+	// MarkPods lets the operator set the deletion cost of pods, so that a scale-down spares the busy ones.
+	MarkPods bool `yaml:"markPods"`
 	// TargetKinds are the kinds of workloads that AutoScalers may scale, besides Deployments.
 	TargetKinds []workload.Kind `yaml:"targetKinds"`
 	// Managers are the kinds of other replica managers, besides HPAs.

@@ -64,7 +64,7 @@ func TestTheOperatorStartsWithEveryDocumentedConfiguration(t *testing.T) {
 			starts(t, c)
 		}
 	}
-	assert.Equal(t, map[string]bool{"endpoints": true, "metricsAPIs": true, "managers": true, "defaults": true, "claims": true, "rules": true, "targetKinds": true}, seen)
+	assert.Equal(t, map[string]bool{"endpoints": true, "metricsAPIs": true, "markPods": true, "managers": true, "defaults": true, "claims": true, "rules": true, "targetKinds": true}, seen)
 }
 
 func TestTheDocumentedRoleGrantsTheVerbThatAdmissionAsksFor(t *testing.T) {

@@ -1,11 +1,8 @@
 # given: deployment, profile
 # expect: spec.metrics[0].resource.name: Required value
-# expect: spec.metrics[0].resource.target: Required value
 # expect: spec.metrics[1].containerResource.container: Required value
 # expect: spec.metrics[1].containerResource.name: Required value
-# expect: spec.metrics[1].containerResource.target: Required value
 # expect: spec.metrics[2].pods.metric: Required value
-# expect: spec.metrics[2].pods.target: Required value
 # expect: spec.metrics[3].object.describedObject: Required value
 # expect: spec.metrics[3].object.metric: Required value
 # expect: spec.metrics[3].object.target: Required value
@@ -21,8 +18,8 @@ spec:
     name: web
   maxReplicas: 20
   metrics:
-  - {name: resource, resource: {}}
-  - {name: containerresource, containerResource: {}}
-  - {name: pods, pods: {}}
+  - {name: resource, resource: {target: {type: AverageValue, averageValue: 1}}}
+  - {name: containerresource, containerResource: {target: {type: AverageValue, averageValue: 1}}}
+  - {name: pods, pods: {target: {type: AverageValue, averageValue: 1}}}
   - {name: object, object: {}}
   - {name: external, external: {}}

@@ -380,6 +380,15 @@ spec:
                 required:
                 - mode
                 type: object
+              maxBusyWaitSeconds:
+                description: |-
+                  maxBusyWaitSeconds is how long a scale-down waits for busy pods before it removes them, 0 to 172800
+                  (48 hours). With 0, idle pods still go first, but a scale-down never waits. It needs a metric with a
+                  busyThreshold. Defaults to 7200.
+                format: int32
+                maximum: 172800
+                minimum: 0
+                type: integer
               maxReplicas:
                 description: |-
                   maxReplicas is the upper limit for the replica count. It cannot exceed the limit in the
@@ -630,6 +639,19 @@ spec:
                               so "100m" is 0.1
                             rule: self.matches('^(0([.][0-9]{1,6})?|1([.]0{1,6})?|(0|[1-9][0-9]{0,2}|1000)m)$')
                       type: object
+                    busyThreshold:
+                      description: |-
+                        busyThreshold is the value above which a pod is busy, so that a scale-down spares it. The metric must
+                        have a value for each pod. The threshold is a quantity in the unit of the target, which is a percentage
+                        of the request for Utilization. A metric with a busyThreshold may omit its target. It then asks for no
+                        replicas, and the threshold is in the metric's own unit, for example 200m for CPU.
+                      maxLength: 21
+                      pattern: ^(0|[1-9][0-9]{0,11})(\.[0-9]{1,6})?([mkMGT]|[KMGT]i)?$
+                      x-kubernetes-int-or-string: true
+                      x-kubernetes-validations:
+                      - message: must be 0 or more and have at most 12 digits; use
+                          a suffix such as T or Ti for more
+                        rule: type(self) != int || self >= 0 && self <= 999999999999
                     containerResource:
                       description: containerResource is the CPU or memory usage of
                         one container of the pods.
@@ -646,8 +668,9 @@ spec:
                           - memory
                           type: string
                         target:
-                          description: target is the target value. Its type must be
-                            Utilization or AverageValue.
+                          description: |-
+                            target is the target value. Its type must be Utilization or AverageValue. It is required unless the
+                            metric has a busyThreshold.
                           properties:
                             averageUtilization:
                               description: averageUtilization is the target for type
@@ -690,12 +713,11 @@ spec:
                       required:
                       - container
                       - name
-                      - target
                       type: object
                       x-kubernetes-validations:
                       - fieldPath: .target.type
                         message: must be Utilization or AverageValue for a resource
-                        rule: self.target.type != 'Value'
+                        rule: '!has(self.target) || self.target.type != ''Value'''
                     external:
                       description: external is a metric from the external metrics
                         API, which the platform must enable.
@@ -1043,8 +1065,9 @@ spec:
                           - name
                           type: object
                         target:
-                          description: target is the target value. Its type must be
-                            AverageValue.
+                          description: |-
+                            target is the target value. Its type must be AverageValue. It is required unless the metric has a
+                            busyThreshold.
                           properties:
                             averageUtilization:
                               description: averageUtilization is the target for type
@@ -1086,12 +1109,11 @@ spec:
                               : self.type == ''Value'' ? has(self.value) : has(self.averageValue)'
                       required:
                       - metric
-                      - target
                       type: object
                       x-kubernetes-validations:
                       - fieldPath: .target.type
                         message: must be AverageValue for a metric of pods
-                        rule: self.target.type == 'AverageValue'
+                        rule: '!has(self.target) || self.target.type == ''AverageValue'''
                     resource:
                       description: resource is the CPU or memory usage of the pods.
                         It needs metrics-server, but no Prometheus.
@@ -1103,8 +1125,9 @@ spec:
                           - memory
                           type: string
                         target:
-                          description: target is the target value. Its type must be
-                            Utilization or AverageValue.
+                          description: |-
+                            target is the target value. Its type must be Utilization or AverageValue. It is required unless the
+                            metric has a busyThreshold.
                           properties:
                             averageUtilization:
                               description: averageUtilization is the target for type
@@ -1146,12 +1169,11 @@ spec:
                               : self.type == ''Value'' ? has(self.value) : has(self.averageValue)'
                       required:
                       - name
-                      - target
                       type: object
                       x-kubernetes-validations:
                       - fieldPath: .target.type
                         message: must be Utilization or AverageValue for a resource
-                        rule: self.target.type != 'Value'
+                        rule: '!has(self.target) || self.target.type != ''Value'''
                     targetPerReplica:
                       description: |-
                         targetPerReplica is the load that one ready replica can serve, in the unit of the
@@ -1195,6 +1217,28 @@ spec:
                     message: is required with metricProfileRef, and allowed only there;
                       the other sources have their own target
                     rule: has(self.metricProfileRef) == has(self.targetPerReplica)
+                      || has(self.metricProfileRef) && has(self.busyThreshold)
+                  - fieldPath: .resource.target
+                    message: set a target; only a metric with a busyThreshold can
+                      do without
+                    reason: FieldValueRequired
+                    rule: '!has(self.resource) || has(self.resource.target) || has(self.busyThreshold)'
+                  - fieldPath: .containerResource.target
+                    message: set a target; only a metric with a busyThreshold can
+                      do without
+                    reason: FieldValueRequired
+                    rule: '!has(self.containerResource) || has(self.containerResource.target)
+                      || has(self.busyThreshold)'
+                  - fieldPath: .pods.target
+                    message: set a target; only a metric with a busyThreshold can
+                      do without
+                    reason: FieldValueRequired
+                    rule: '!has(self.pods) || has(self.pods.target) || has(self.busyThreshold)'
+                  - fieldPath: .busyThreshold
+                    message: this metric is measured outside the pods, so it cannot
+                      tell which of them are busy; move busyThreshold to a per-pod
+                      metric, such as CPU or the jobs in progress
+                    rule: '!has(self.busyThreshold) || !has(self.object) && !has(self.external)'
                   - fieldPath: .parameters
                     message: are for a metric with metricProfileRef; leave them out
                     rule: has(self.metricProfileRef) || !has(self.parameters)
@@ -1410,6 +1454,11 @@ spec:
               message: minActiveReplicas must be at most maxReplicas
               rule: '!has(self.scaleToZero) || !has(self.scaleToZero.minActiveReplicas)
                 || self.scaleToZero.minActiveReplicas <= self.maxReplicas'
+            - fieldPath: .maxBusyWaitSeconds
+              message: no metric tells which pods are busy; set busyThreshold on a
+                per-pod metric, or leave this out
+              rule: '!has(self.maxBusyWaitSeconds) || has(self.metrics) && self.metrics.exists(m,
+                has(m.busyThreshold))'
           status:
             default:
               observedGeneration: 0
@@ -1420,6 +1469,45 @@ spec:
                   set.
                 format: int32
                 type: integer
+              busy:
+                description: |-
+                  busy describes the busy pods, and the scale-down that waits for them. It is set only if a metric has a
+                  busyThreshold. While the replica count stays the same, it can be up to 5 minutes old.
+                properties:
+                  aboveMaxSince:
+                    description: aboveMaxSince is when busy pods began to keep the
+                      count above maxReplicas. This wait never starts again.
+                    format: date-time
+                    type: string
+                  count:
+                    description: count is the number of busy pods.
+                    format: int32
+                    type: integer
+                  deadline:
+                    description: deadline is when busy pods are removed at the latest.
+                      It is set while they hold up a scale-down.
+                    format: date-time
+                    type: string
+                  names:
+                    description: names are the names of the first ten busy pods.
+                    items:
+                      type: string
+                    maxItems: 10
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  unmeasured:
+                    description: unmeasured is how many of them count as busy only
+                      because they have no fresh sample.
+                    format: int32
+                    type: integer
+                  waitingSince:
+                    description: waitingSince is when the scale-down began to wait.
+                      The wait starts again whenever pods are removed.
+                    format: date-time
+                    type: string
+                required:
+                - count
+                type: object
               conditions:
                 description: |-
                   conditions describe the state of the AutoScaler. Ready, Bound, TargetAvailable, MetricsAvailable,

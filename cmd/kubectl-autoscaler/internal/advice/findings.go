@@ -150,7 +150,7 @@ func (an *analysis) findMemory(ran tune.Counts) {
 	minimum := float64(an.autoscaler.effective.Spec.MinReplicas)
 	for i := range an.metrics {
 		m := &an.metrics[i]
-		if m.usage.Resource != v1alpha1.ResourceMemory {
+		if m.usage.Resource != v1alpha1.ResourceMemory || m.spec.IsBusyOnly() {
 			continue
 		}
 		levels := m.levels(ran)

@@ -59,6 +59,9 @@ func isLoad(m metric) bool { return m.usage.Resource != v1alpha1.ResourceMemory 
 // whyNoReplay returns an obstacle unless every metric has a history that can be replayed. A single one that cannot
 // may decide the count at any time, and then no saving on the others comes true.
 func (an *analysis) whyNoReplay() error {
+	if an.autoscaler.effective.SparesBusyPods() {
+		return skip("Its scale-downs wait for busy pods, which a replay cannot follow.")
+	}
 	for _, t := range an.autoscaler.triggers() {
 		if t.isQueueLength() {
 			return skip("Its %s trigger is the length of a queue. %s", t.Type, notALoad)

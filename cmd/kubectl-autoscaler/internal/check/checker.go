@@ -59,7 +59,7 @@ func (r *repository) newChecker(g *group) *checker {
 		repository: r, group: g, defaulter: &webhook.AutoScalerDefaulter{Defaults: c.Defaults.Defaults},
 		autoscalers: webhook.AutoScalerValidator{
 			Cached: w, Live: w, Arbiter: arbiter, Managers: managers,
-			Limits: c.Limits, Defaults: c.Defaults.Defaults, MetricsAPIs: c.MetricsAPIs, Rules: r.rules,
+			Limits: c.Limits, Defaults: c.Defaults.Defaults, MetricsAPIs: c.MetricsAPIs, MarkPods: c.MarkPods, Rules: r.rules,
 		},
 		profiles: webhook.MetricProfileValidator{Endpoints: c.EndpointNames(), Cached: w},
 		managers: managers, store: w, startTime: r.clock.Now(),

@@ -71,6 +71,7 @@ func (d *Draft) queueQuery(t *trigger, from queue) (*triggerQuery, error) {
 		return nil, err
 	}
 	d.note(Prerequisite, "For trigger %s, the Prometheus of endpoint %q must scrape %s. If it scrapes several brokers, add a label to the query that selects this one.", t.id, d.Endpoint, from.exporter)
+	d.note(Remark, "Like KEDA, the draft may remove a worker in the middle of a job. To spare busy pods, add a per-pod metric with a busyThreshold; see docs/tasks/busy-pods.md.")
 	if connection := t.takeCredentials(from.connection...); len(connection) > 0 {
 		d.note(Remark, "The connection settings of trigger %s belong in the exporter: %s.", t.id, strings.Join(connection, ", "))
 	}

@@ -240,6 +240,7 @@ data:
     metricsAPIs:
       custom: true
       external: true
+    markPods: true
   webhook-client-ca.crt: |
     -----BEGIN CERTIFICATE-----
     -----END CERTIFICATE-----
@@ -400,6 +401,12 @@ rules:
   verbs:
   - list
   - watch
+- apiGroups:
+  - ""
+  resources:
+  - pods
+  verbs:
+  - patch
 - apiGroups:
   - metrics.k8s.io
   resources:
@@ -721,7 +728,7 @@ spec:
   template:
     metadata:
       annotations:
-        checksum/config: b764012d9880992fb18e53102712ede21d315607c174108f5b1d1e32ad826806
+        checksum/config: 09ffdc6e1c2730387b1e78c5eb064dc91f026c09118468f632b56eac5ad1e8d0
         example.com/annotation: "yes"
         kubectl.kubernetes.io/default-container: manager
       labels:
@@ -1994,6 +2001,49 @@ spec:
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/instance: autoscale-operator
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: autoscale-operator
+    app.kubernetes.io/version: v0.2.0
+    helm.sh/chart: autoscale-operator-0.2.0
+  name: autoscale-operator-scaler-pod-marks
+spec:
+  failurePolicy: Fail
+  matchConditions:
+  - expression: request.userInfo.username == "system:serviceaccount:autoscale-operator-system:scaler"
+    name: operator
+  matchConstraints:
+    resourceRules:
+    - apiGroups:
+      - ""
+      apiVersions:
+      - v1
+      operations:
+      - UPDATE
+      resources:
+      - pods
+  validations:
+  - expression: object.spec == oldObject.spec && object.metadata.?labels == oldObject.metadata.?labels
+      && object.metadata.?finalizers == oldObject.metadata.?finalizers && object.metadata.?ownerReferences
+      == oldObject.metadata.?ownerReferences && object.metadata.?generateName == oldObject.metadata.?generateName
+      && variables.before.all(key, key in variables.marks || key in variables.after)
+      && variables.after.all(key, key in variables.marks || key in variables.before
+      && variables.before[key] == variables.after[key])
+    message: the operator may change only a pod's deletion cost; if a mutating webhook
+      changes pods on update, exempt the operator's requests from it
+    reason: Forbidden
+  variables:
+  - expression: '["controller.kubernetes.io/pod-deletion-cost", "autoscale.example.com/previous-deletion-cost"]'
+    name: marks
+  - expression: oldObject.metadata.?annotations.orValue({})
+    name: before
+  - expression: object.metadata.?annotations.orValue({})
+    name: after
+---
+apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   labels:
@@ -2185,6 +2235,22 @@ metadata:
   name: autoscale-operator-scaler-guard-bindings
 spec:
   policyName: autoscale-operator-scaler-guard-bindings
+  validationActions:
+  - Deny
+  - Audit
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/instance: autoscale-operator
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: autoscale-operator
+    app.kubernetes.io/version: v0.2.0
+    helm.sh/chart: autoscale-operator-0.2.0
+  name: autoscale-operator-scaler-pod-marks
+spec:
+  policyName: autoscale-operator-scaler-pod-marks
   validationActions:
   - Deny
   - Audit

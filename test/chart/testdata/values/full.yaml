@@ -103,6 +103,7 @@ config:
       kind: Memcached
       resource: memcacheds
       replicasPath: .spec.nodes.size
+  markPods: true
   metricsAPIs:
     custom: true
     external: true

@@ -25,6 +25,9 @@ type Source struct {
 	// Query is the PromQL as the operator sends it. It is empty for other sources, and if the
 	// MetricProfile cannot be read.
 	Query string `json:"query,omitempty"`
+	// BusyThreshold is as in the spec. BusyOnly is set if the metric has no target.
+	BusyThreshold string `json:"busyThreshold,omitempty"`
+	BusyOnly      bool   `json:"busyOnly,omitempty"`
 }
 
 // sourcesOf describes each metric's source. profiles[i] is nil if it is not known.
@@ -34,7 +37,7 @@ func sourcesOf(a *v1alpha1.AutoScaler, profiles []*v1alpha1.MetricProfile) []Sou
 	sources := make([]Source, len(a.Spec.Metrics))
 	for i, profile := range profiles {
 		m := &a.Spec.Metrics[i]
-		sources[i] = Source{Metric: m.Name, Description: describeSource(m)}
+		sources[i] = Source{Metric: m.Name, Description: describeSource(m), BusyThreshold: m.BusyThreshold, BusyOnly: m.IsBusyOnly()}
 		if profile == nil {
 			continue
 		}
@@ -81,6 +84,9 @@ func (v *View) printMetrics(w io.Writer, now time.Time) {
 			if i := slices.IndexFunc(d.Metrics, func(m v1alpha1.MetricTrace) bool { return m.Name == source.Metric }); i >= 0 {
 				printSample(w, &d.Metrics[i], now)
 			}
+		}
+		if source.BusyThreshold != "" {
+			fmt.Fprintf(w, "  Busy      above %s\n", cli.Escape(source.BusyThreshold))
 		}
 		label := "Query"
 		for line := range strings.Lines(source.Query) {

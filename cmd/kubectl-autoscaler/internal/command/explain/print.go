@@ -22,6 +22,7 @@ func (v *View) print(w io.Writer, now time.Time, c cli.Color) {
 	fmt.Fprintf(w, "AutoScaler %s/%s scales %s %s: %d to %d replicas, evaluated every %d s\n\n", v.Namespace, v.AutoScaler, cli.Escape(v.TargetKind), cli.Escape(v.Target), v.MinReplicas, v.MaxReplicas, v.PollSeconds)
 	v.printCount(w)
 	v.printZero(w, c)
+	v.printBusy(w, now, c)
 	v.printOwner(w, c)
 	if s := v.Shadow; s != nil {
 		fmt.Fprintf(w, "Dry run     it would have %s (%+d)\n", human.Count(int(s.Replicas), "replica"), s.Divergence)
@@ -105,6 +106,10 @@ func (v *View) printDecision(out io.Writer, now time.Time) {
 		m := &d.Metrics[i]
 		if m.Validity == scaling.Invalid.String() {
 			fmt.Fprintf(w, "  %s\t%s: %s\t-\t-\t-\t-\t-\t-\n", cli.Escape(m.Name), cli.Escape(m.Validity), cli.Escape(m.Reason))
+			continue
+		}
+		if v.isBusyOnly(m.Name) {
+			fmt.Fprintf(w, "  %s\t%s\t-\t-\t-\t-\t-\t-\n", cli.Escape(m.Name), cli.Escape(m.Validity))
 			continue
 		}
 		sample := m.Validity

@@ -48,6 +48,7 @@ type View struct {
 	Shadow     *v1alpha1.Shadow         `json:"shadow,omitempty"`
 	Forecast   *v1alpha1.ForecastStatus `json:"forecast,omitempty"`
 	Contention *v1alpha1.Contention     `json:"contention,omitempty"`
+	Busy       *v1alpha1.BusyStatus     `json:"busy,omitempty"`
 	// LastWrite is the last successful scale write.
 	LastWrite  *Write             `json:"lastWrite,omitempty"`
 	ScaleUp    *ScaleUp           `json:"lastScaleUp,omitempty"`
@@ -115,7 +116,7 @@ func (g *gatherer) view(ctx context.Context, namespace, name string, now time.Ti
 		Namespace: namespace, AutoScaler: name, Target: target.Name(), TargetKind: target.Kind(),
 		MinReplicas: a.Spec.MinReplicas, MaxReplicas: a.Spec.MaxReplicas, PollSeconds: cmp.Or(a.Spec.PollIntervalSeconds, v1alpha1.DefaultPollIntervalSeconds),
 		Decision: a.Status.LastDecision, Shadow: a.Status.Shadow, Forecast: a.Status.Forecast, Contention: a.Status.Contention, Conditions: a.Status.Conditions,
-		LastWrite: lastWrite(a), Next: []Move{}, BlockedReason: blockedReason(a),
+		Busy: a.Status.Busy, LastWrite: lastWrite(a), Next: []Move{}, BlockedReason: blockedReason(a),
 	}
 	w := g.addWorkload(ctx, v, target)
 	g.addScaleUp(ctx, v, a, w, now)
@@ -241,6 +242,10 @@ func (v *View) addProjection(a *v1alpha1.AutoScaler, profiles []*v1alpha1.Metric
 	moves, err := project(a, profiles, now)
 	if err != nil {
 		v.NextUnknown = err.Error()
+		return
+	}
+	if v.dependsOnBusyPods(moves) {
+		v.NextUnknown = "the scale-down depends on when the busy pods finish"
 		return
 	}
 	v.Next = append(v.Next, moves...)

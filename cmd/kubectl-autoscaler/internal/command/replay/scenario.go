@@ -51,12 +51,29 @@ func (o *options) readScenario(ctx context.Context, args []string) (*scenario, e
 		return nil, err
 	}
 	s.platform = platform
+	if s.autoscaler.SparesBusyPods() {
+		o.streams.Warn("a replay does not know which pods are busy, so it leaves out metrics without a target, and its scale-downs never wait")
+		s.dropBusyOnlyMetrics()
+	}
 	for i, p := range s.profiles {
 		if m := &s.autoscaler.Spec.Metrics[i]; p == nil && m.MetricProfileRef != "" {
 			o.streams.Warn(fmt.Sprintf("metric %s: MetricProfile %q is not in the files; its value is treated as the load of the whole service (Total)", m.Name, m.MetricProfileRef))
 		}
 	}
 	return s, nil
+}
+
+func (s *scenario) dropBusyOnlyMetrics() {
+	for i := len(s.Metrics) - 1; i >= 0; i-- {
+		if s.autoscaler.Spec.Metrics[i].IsBusyOnly() {
+			s.dropMetric(i)
+		}
+	}
+}
+
+func (s *scenario) dropMetric(i int) {
+	metrics := &s.autoscaler.Spec.Metrics
+	*metrics, s.profiles, s.Metrics = slices.Delete(*metrics, i, i+1), slices.Delete(s.profiles, i, i+1), slices.Delete(s.Metrics, i, i+1)
 }
 
 // describe reads the only autoscaler of a listing.
@@ -85,12 +102,11 @@ func (o *options) connect(ctx context.Context, s *scenario) error {
 			return err
 		}
 	}
-	metrics := &s.autoscaler.Spec.Metrics
 	hasHistory := slices.ContainsFunc(s.Metrics, func(m input.ReplayedMetric) bool { return m.NoQuery == "" })
 	for i := len(s.Metrics) - 1; i >= 0 && hasHistory; i-- {
 		if reason := s.Metrics[i].NoQuery; reason != "" {
-			o.streams.Warn(fmt.Sprintf("metric %s is left out, because it %s", (*metrics)[i].Name, reason))
-			*metrics, s.profiles, s.Metrics = slices.Delete(*metrics, i, i+1), slices.Delete(s.profiles, i, i+1), slices.Delete(s.Metrics, i, i+1)
+			o.streams.Warn(fmt.Sprintf("metric %s is left out, because it %s", s.autoscaler.Spec.Metrics[i].Name, reason))
+			s.dropMetric(i)
 		}
 	}
 	return o.parts.Input.Connect(ctx, &o.source, o.streams.Err)

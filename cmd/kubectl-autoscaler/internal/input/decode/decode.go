@@ -19,6 +19,7 @@ type strictSpec struct {
 		plainMetric
 		TargetPerReplica    v1alpha1.Quantity `json:"targetPerReplica"`
 		ActivationThreshold v1alpha1.Quantity `json:"activationThreshold"`
+		BusyThreshold       v1alpha1.Quantity `json:"busyThreshold"`
 	} `json:"metrics"`
 }
 

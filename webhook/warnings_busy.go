@@ -1,0 +1,46 @@
+package webhook
+
+import (
+	"fmt"
+
+	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/scaling"
+)
+
+// Warnings about sparing busy pods.
+const (
+	warnNoMarks = "spec.metrics: with a busyThreshold, this workload shrinks only while all its pods are idle, or after maxBusyWaitSeconds; " +
+		"to let idle pods go first, ask the platform's administrator to set config.markPods in the chart's values"
+	warnKindWithoutOrder = "spec.metrics: the operator cannot choose which pods a %s removes, so with a busyThreshold it shrinks only " +
+		"while all its pods are idle, or after maxBusyWaitSeconds"
+	warnBusyInPercent = "spec.metrics[%d].busyThreshold: is %g%% of the request, so almost every pod counts as busy; write a percentage, such as 20"
+	warnBusyInCores   = "spec.metrics[%d].busyThreshold: is %g cores, so hardly any pod counts as busy; without a Utilization target, write an amount such as 200m"
+)
+
+// implausibleCores is the lowest CPU threshold that was probably meant as a percentage.
+const implausibleCores = 5
+
+// orderWarnings says what is lost if the operator cannot choose the pods that a scale-down removes.
+func (v *AutoScalerValidator) orderWarnings(a *v1alpha1.AutoScaler) []string {
+	switch kind, err := v.Kinds.Of(a.Spec.TargetRef); {
+	case err != nil, !a.SparesBusyPods(), kind.HasOrdinals():
+	case !kind.HonorsDeletionCost():
+		return []string{fmt.Sprintf(warnKindWithoutOrder, kind.Kind)}
+	case !v.MarkPods:
+		return []string{warnNoMarks}
+	}
+	return nil
+}
+
+// busyUnitWarnings finds a threshold of metric i that seems to be in the wrong unit.
+func busyUnitWarnings(i int, m *v1alpha1.MetricSpec, measure *scaling.PodMetric, request scaling.PodRequest) []string {
+	threshold, err := v1alpha1.ParseThreshold(m.BusyThreshold)
+	if err != nil || measure == nil {
+		return nil
+	}
+	var warnings warningList
+	isCPU := request.Resource == string(v1alpha1.ResourceCPU)
+	warnings.addIf(measure.RelativeToRequest && threshold < 1, warnBusyInPercent, i, threshold)
+	warnings.addIf(!measure.RelativeToRequest && isCPU && threshold >= implausibleCores, warnBusyInCores, i, threshold)
+	return warnings
+}
