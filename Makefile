@@ -46,6 +46,8 @@ BURST ?= 10000
 WORKLOADS ?= 2000
 # Workloads of test-advice, which also takes SEED.
 SERVICES ?= 216
+# Random scale-downs of test-busy.
+SCALE_DOWNS ?= 200
 # HPAs of bench-recommend.
 HPAS ?= 200
 # A folder with recorded loads for the scoreboard.
@@ -266,6 +268,10 @@ test-keda: ## Run drafts of handover alongside the real KEDA and prometheus-adap
 test-advice: ## Apply the advice of recommend to a simulated fleet, and check what happens to each service. SERVICES=216, SEED=2026.
 	@ADVICE_WORKLOADS=$(SERVICES) ADVICE_SEED=$(SEED) $(GO) test -tags=integration -timeout=2h -count=1 -v ./test/advice
 
+.PHONY: test-busy
+test-busy: ## Check with Kubernetes' controllers that scale-downs remove no busy pod. SCALE_DOWNS=200.
+	@BUSY_SCALE_DOWNS=$(SCALE_DOWNS) $(GO_TEST_INTEGRATION) -timeout=30m -count=1 -v -run='^TestBusyPods$$' ./test/integration
+
 .PHONY: test-race
 test-race: ## Run thousands of races between two operators, with kills and faults. ROUNDS=1000 of each kind, SEED=2026.
 	@$(CLUSTER) build --tools=etcd,kube-apiserver >/dev/null
@@ -304,6 +310,10 @@ bench-attack: ## Measure the decision lag of other namespaces while one floods t
 bench-fleet: ## Measure the cost of 10,000 AutoScalers, also while a tenth use an endpoint that hangs. FLEET=10000, FLEET_POLLS=12.
 	@FLEET=$(FLEET) FLEET_POLLS=$(FLEET_POLLS) $(GO) test -tags=perf -timeout=90m -count=1 -v -run 'TestFleet|TestTheQuantile' ./test/perf
 
+.PHONY: bench-steady
+bench-steady: ## Compare the cost of a steady fleet without pod metrics with a release that had none. FLEET=10000, FLEET_POLLS=12.
+	@FLEET=$(FLEET) FLEET_POLLS=$(FLEET_POLLS) $(GO) test -tags=perf -timeout=90m -count=1 -v -run TestSteadyFleetAgainstRelease ./test/perf
+
 .PHONY: bench-burst
 bench-burst: ## Measure the decision lag of running AutoScalers while many are created at once. BURST=10000.
 	@BURST=$(BURST) $(GO) test -tags=perf -timeout=60m -count=1 -v -run TestBurst ./test/perf
@@ -311,6 +321,10 @@ bench-burst: ## Measure the decision lag of running AutoScalers while many are c
 .PHONY: bench-pods
 bench-pods: ## Compare the operator with Kubernetes' HPA controller on 2,000 workloads that scale on CPU. WORKLOADS=2000.
 	@WORKLOADS=$(WORKLOADS) $(GO) test -tags=perf -timeout=30m -count=1 -v -run 'TestPods$$' ./test/perf
+
+.PHONY: bench-busy
+bench-busy: ## Compare the work that scale-downs interrupt under Kubernetes' HPA controller and under the operator.
+	@LOST_WORK_DURATION=24m $(GO_TEST_INTEGRATION) -timeout=60m -count=1 -v -run='^TestLostWork$$' ./test/twin
 
 .PHONY: bench-recommend
 bench-recommend: ## Measure kubectl autoscaler recommend on HPAs with 14 days of history in a real Prometheus. HPAS=200.

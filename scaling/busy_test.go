@@ -238,7 +238,7 @@ func TestBusyOnlyMetric(t *testing.T) {
 
 // removedBy returns the names of the pods that a workload removes at a count. It breaks every tie against the
 // busy ones, as a real ReplicaSet may.
-func removedBy(set *scaling.PodSet, words []string, marked []string, replicas int32) []string {
+func removedBy(set *scaling.PodSet, words, marked []string, replicas int32) []string {
 	rank := func(p scaling.Pod) int {
 		if set.Order == scaling.OrderByOrdinal {
 			return -int(p.Name[0])

@@ -1,5 +1,6 @@
 //go:build integration
 
+//nolint:thelper // the methods are the bodies of subtests, so failures belong to their lines
 package integration
 
 import (

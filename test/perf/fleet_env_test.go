@@ -16,6 +16,7 @@ import (
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
@@ -43,18 +44,6 @@ const (
 	fleetMoved  = "moved"
 )
 
-func fleetProfile(namespace int) string {
-	switch {
-	case namespace < fleetNamespaces*7/10:
-		return fleetOwn
-	case namespace < fleetNamespaces*8/10:
-		return fleetCPU
-	case namespace < fleetNamespaces*9/10:
-		return fleetShared
-	}
-	return fleetMoved
-}
-
 func fleetNamespace(n int) string { return fmt.Sprintf("fleet-%02d", n) }
 
 func fleetName(i int) string { return fmt.Sprintf("service-%05d", i) }
@@ -64,14 +53,36 @@ func fleetName(i int) string { return fmt.Sprintf("service-%05d", i) }
 type fleet struct {
 	*testing.T
 	size             int
+	hasPods          bool // without, the namespaces of the profile cpu use the profile own
 	controlPlane     *env.Env
 	client           client.Client
-	pid              int    // operator process ID
+	operator         *env.Replica
 	address          string // operator metrics address
 	healthy, hanging *fixture.MetricServer
 }
 
+func (f *fleet) profile(namespace int) string {
+	switch {
+	case namespace < fleetNamespaces*7/10, namespace < fleetNamespaces*8/10 && !f.hasPods:
+		return fleetOwn
+	case namespace < fleetNamespaces*8/10:
+		return fleetCPU
+	case namespace < fleetNamespaces*9/10:
+		return fleetShared
+	}
+	return fleetMoved
+}
+
 func startFleet(t *testing.T, size int) *fleet {
+	t.Helper()
+	f := startFleetWithoutPods(t, size)
+	f.hasPods = true
+	require.NoError(t, f.client.Create(t.Context(), chartProfile(t, fleetCPU)))
+	f.createPods()
+	return f
+}
+
+func startFleetWithoutPods(t *testing.T, size int) *fleet {
 	t.Helper()
 	require.GreaterOrEqual(t, size, fleetNamespaces, "FLEET: at least one for each namespace")
 	cp := env.New(t, env.Own(), env.Webhooks(), env.Guard())
@@ -83,29 +94,44 @@ func startFleet(t *testing.T, size int) *fleet {
 	f.healthy.On("by (namespace, deployment)").Func(f.perTarget)
 	f.healthy.On("container_cpu_usage_seconds_total").Func(f.perPod)
 	f.hanging.Hang()
-	f.pid = cp.StartOperator(t, env.OperatorOptions{
-		Config: "endpoints: [{name: main, url: '" + f.healthy.URL() + "'}, {name: hangs, url: '" + f.hanging.URL() + "'}]",
-		// Log only errors. One line per AutoScaler would bury the cause of a failure.
-		Args: []string{"--metrics-bind-address=" + f.address, "--metrics-secure=false", "--zap-log-level=error"},
-	}).PID()
-	require.Eventually(t, func() bool {
-		var lease coordinationv1.Lease
-		err := f.client.Get(t.Context(), client.ObjectKey{Namespace: install.Namespace, Name: controller.FieldManager}, &lease)
-		return err == nil && lease.Spec.HolderIdentity != nil
-	}, time.Minute, 50*time.Millisecond, "the operator is not elected")
+	f.startOperator("")
 	perNamespace := func(name string) *v1alpha1.MetricProfile {
 		return builders.MakeMetricProfile(name).Query("sum(rate(requests_total{profile='" + name + "', namespace=$namespace}[1m]))").Obj()
 	}
 	shared := builders.MakeMetricProfile(fleetShared).Query("sum by (namespace, deployment) (rate(requests_total[1m]))").Obj()
 	shared.Spec.Series = v1alpha1.SeriesPerTarget
-	for _, profile := range []*v1alpha1.MetricProfile{perNamespace(fleetOwn), perNamespace(fleetMoved), shared, chartProfile(t, fleetCPU)} {
+	for _, profile := range []*v1alpha1.MetricProfile{perNamespace(fleetOwn), perNamespace(fleetMoved), shared} {
 		require.NoError(t, f.client.Create(t.Context(), profile))
 	}
 	for n := range fleetNamespaces {
 		require.NoError(t, f.client.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: fleetNamespace(n)}}))
 	}
-	f.createPods()
 	return f
+}
+
+// startOperator starts a binary, or the checkout's operator if that is empty, and waits until it leads.
+func (f *fleet) startOperator(binary string) {
+	f.Helper()
+	previous := f.leader()
+	f.operator = f.controlPlane.StartOperator(f, env.OperatorOptions{
+		Binary: binary,
+		Config: "endpoints: [{name: main, url: '" + f.healthy.URL() + "'}, {name: hangs, url: '" + f.hanging.URL() + "'}]",
+		// Log only errors. One line per AutoScaler would bury the cause of a failure.
+		Args: []string{"--metrics-bind-address=" + f.address, "--metrics-secure=false", "--zap-log-level=error"},
+	})
+	require.Eventually(f, func() bool {
+		leader := f.leader()
+		return leader != "" && leader != previous
+	}, time.Minute, 50*time.Millisecond, "the operator is not elected")
+}
+
+// leader returns the holder of the lease, which is empty if there is none or it cannot be read.
+func (f *fleet) leader() string {
+	var lease coordinationv1.Lease
+	if err := f.client.Get(f.Context(), client.ObjectKey{Namespace: install.Namespace, Name: controller.FieldManager}, &lease); err != nil {
+		return ""
+	}
+	return ptr.Deref(lease.Spec.HolderIdentity, "")
 }
 
 func freeAddress(t *testing.T) string {
@@ -121,7 +147,7 @@ func (f *fleet) perTarget(w http.ResponseWriter, _ *http.Request) {
 	at := strconv.FormatFloat(float64(time.Now().UnixMilli())/1000, 'f', 3, 64)
 	var series []string
 	for i := range f.size {
-		if n := i % fleetNamespaces; fleetProfile(n) == fleetShared {
+		if n := i % fleetNamespaces; f.profile(n) == fleetShared {
 			series = append(series, fmt.Sprintf(`{"metric":{"namespace":%q,"deployment":%q},"value":[%s,"%d"]}`,
 				fleetNamespace(n), fleetName(i), at, 100*fleetReplicas))
 		}
@@ -142,7 +168,7 @@ func (f *fleet) create() {
 			return err
 		}
 		a := builders.MakeAutoScaler(namespace, name).Target(name).Poll(int32(fleetPoll/time.Second)).Window(300).
-			Metric("load", fleetProfile(i%fleetNamespaces), "100").Obj()
+			Metric("load", f.profile(i%fleetNamespaces), "100").Obj()
 		if err := f.client.Create(f.Context(), a); err != nil {
 			return err
 		}
@@ -167,7 +193,7 @@ func (f *fleet) setEndpoint(endpoint string) {
 func (f *fleet) distinctQueries(moved bool) int {
 	distinct := 1 // the shared one
 	for n := range fleetNamespaces {
-		if p := fleetProfile(n); p == fleetOwn || p == fleetCPU || p == fleetMoved && !moved {
+		if p := f.profile(n); p == fleetOwn || p == fleetCPU || p == fleetMoved && !moved {
 			distinct++
 		}
 	}
@@ -178,7 +204,7 @@ func (f *fleet) distinctQueries(moved bool) int {
 func (f *fleet) unaffectedCount() int {
 	unaffected := 0
 	for i := range f.size {
-		if fleetProfile(i%fleetNamespaces) != fleetMoved {
+		if f.profile(i%fleetNamespaces) != fleetMoved {
 			unaffected++
 		}
 	}

@@ -63,7 +63,7 @@ func (f *fleet) scrape() fleetScrape {
 // CPU.
 func (f *fleet) cpu() float64 {
 	f.Helper()
-	return f.cpuOf(f.pid)
+	return f.cpuOf(f.operator.PID())
 }
 
 // controlPlaneCPU returns the CPU seconds that the API server and etcd have used.
@@ -118,6 +118,12 @@ func (h fleetHistogram) minus(before fleetHistogram) fleetHistogram {
 		difference[bound] = n - before[bound]
 	}
 	return difference
+}
+
+func (h fleetHistogram) add(other fleetHistogram) {
+	for bound, n := range other {
+		h[bound] += n
+	}
 }
 
 func (h fleetHistogram) count() float64 { return h[math.Inf(1)] }

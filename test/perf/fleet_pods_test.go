@@ -48,7 +48,7 @@ func (f *fleet) createPods() {
 	since := metav1.NewTime(time.Now().Add(-time.Hour))
 	require.NoError(f, createAll(f.size*fleetReplicas, func(n int) error {
 		i, replica := n/fleetReplicas, n%fleetReplicas
-		if fleetProfile(i%fleetNamespaces) != fleetCPU {
+		if f.profile(i%fleetNamespaces) != fleetCPU {
 			return nil
 		}
 		d := fleetDeployment(i)

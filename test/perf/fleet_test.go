@@ -97,7 +97,7 @@ func (f *fleet) assertHangIsIsolated() {
 		for i := range list.Items {
 			a := &list.Items[i]
 			available := meta.IsStatusConditionTrue(a.Status.Conditions, v1alpha1.ConditionMetricsAvailable)
-			assert.Equal(f, fleetProfile(n) != fleetMoved, available, "%s/%s: MetricsAvailable", a.Namespace, a.Name)
+			assert.Equal(f, f.profile(n) != fleetMoved, available, "%s/%s: MetricsAvailable", a.Namespace, a.Name)
 			assert.Equal(f, new(int32(fleetReplicas)), a.Status.TargetReplicas, "%s/%s: the count", a.Namespace, a.Name)
 		}
 	}
