@@ -29,7 +29,7 @@ func reviewNotes(report string) []string {
 
 // The notes that every draft of its kind has. TestGeneralNotes checks them, and assertReview passes over them.
 const (
-	staysStopped    = "KEDA starts a workload again that someone has scaled to 0"
+	staysStopped    = "KEDA restarts a workload that someone has scaled to 0"
 	initialCooldown = "A new AutoScaler waits for its cooldown"
 	negativeValue   = "If an adapter reports a negative value"
 	lastValue       = "goes on with its last value"

@@ -100,7 +100,7 @@ func (d *Draft) setKEDAZero(s *scaledObjectSpec) {
 // be called before the pause annotations change the behavior.
 func (d *Draft) noteKEDAZeroDifferences(s *scaledObjectSpec) {
 	if !d.scalesToZero() {
-		d.note(NeedsReview, "KEDA starts a workload again that someone has scaled to 0. The draft leaves it stopped after kubectl scale --replicas=0 or a deploy with replicas: 0, so remove that field from its manifest.")
+		d.note(NeedsReview, "KEDA restarts a workload that someone has scaled to 0. The draft leaves it stopped after kubectl scale --replicas=0 or a deploy with replicas: 0, so remove that field from its manifest.")
 		return
 	}
 	d.noteInitialCooldown(s)
