@@ -21,8 +21,9 @@ import (
 const checkout = "../.."
 
 // assertOnlyExceptions fails for each change that is not listed. exceptions/AREA-COMMIT.txt lists
-// the changes that were made after that release, so it applies to the earlier ones too. An entry that
-// no longer matches a change fails as well, so that it cannot hide a later one.
+// the changes that were made after that release, so it applies to the earlier ones too, as far as they had
+// the field. An entry that no longer matches a change of its own release fails as well, so that it cannot
+// hide a later one.
 func assertOnlyExceptions(t *testing.T, area string, commit release.Commit, changes []string) {
 	t.Helper()
 	var listed []string
@@ -32,8 +33,9 @@ func assertOnlyExceptions(t *testing.T, area string, commit release.Commit, chan
 	if unlisted := without(changes, listed); len(unlisted) > 0 {
 		assert.Fail(t, "incompatible with "+string(commit), "Add and deprecate instead (docs/upgrade.md):\n%s", strings.Join(unlisted, "\n"))
 	}
-	if stale := without(listed, changes); len(stale) > 0 {
-		assert.Fail(t, "stale exceptions", "Remove these from exceptions/%s-*.txt:\n%s", area, strings.Join(stale, "\n"))
+	own := area + "-" + string(commit) + ".txt"
+	if stale := without(readExceptions(t, own), changes); len(stale) > 0 {
+		assert.Fail(t, "stale exceptions", "Remove these from exceptions/%s:\n%s", own, strings.Join(stale, "\n"))
 	}
 }
 
