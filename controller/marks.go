@@ -17,9 +17,9 @@ import (
 	"example.com/platform/autoscale-operator/scaling/kubepods"
 )
 
-// Before a scale-down that spares busy pods, the pods that are to go are marked. Each evaluation decides anew
-// from the newest sample, and compares the marks that it needs with those that the watch shows. It writes the
-// count once they are the same, and removes marks that it does not need, so a restart loses nothing.
+// To spare busy pods, the operator marks the pods that a scale-down should remove. Each evaluation derives the
+// marks from the newest sample and compares them with those in the watch. It writes the count once they
+// match, and removes any marks that it does not need, so a restart loses nothing.
 //
 // The patches are sent in the background. A webhook on pods that hangs thus delays no evaluation.
 

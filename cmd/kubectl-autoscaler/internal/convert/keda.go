@@ -121,7 +121,8 @@ func (d *Draft) translateScaledObject(allowZero bool) error {
 	return nil
 }
 
-// noteRedisOutage is about KEDA's reaction to a failure: it builds all scalers anew, and that of Redis needs a connection.
+// noteRedisOutage notes that a Redis outage disables KEDA's other triggers too. KEDA rebuilds all scalers after
+// a failure, and cannot build the Redis scaler without a connection.
 func (d *Draft) noteRedisOutage(s *scaledObjectSpec) {
 	external := slices.DeleteFunc(slices.Clone(s.Triggers), (*trigger).isResource)
 	usesRedis := slices.ContainsFunc(external, func(t *trigger) bool { return strings.HasPrefix(t.Type, "redis") })
