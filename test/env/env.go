@@ -59,6 +59,7 @@ type settings struct {
 	controllers bool
 	oldest      bool
 	metricsAPIs bool
+	markPods    bool
 	noAudit     bool
 	frontProxy  bool
 	nodes       int
@@ -87,6 +88,9 @@ func TargetKinds() Option { return func(s *settings) { s.targetKinds = true } }
 
 // MetricsAPIs lets the operator's account read the custom and the external metrics API.
 func MetricsAPIs() Option { return func(s *settings) { s.metricsAPIs = true } }
+
+// MarkPods lets the operator's account mark pods, within the limits of the chart's admission policy.
+func MarkPods() Option { return func(s *settings) { s.markPods = true } }
 
 // FrontProxy lets real extension API servers, such as metrics adapters, run behind the API server.
 func FrontProxy() Option { return func(s *settings) { s.frontProxy = true } }
@@ -266,6 +270,9 @@ func (e *Env) install(ctx context.Context, root string, s settings) (err error) 
 	}
 	if s.metricsAPIs {
 		options.Values = loader.MergeMaps(options.Values, chart.Set("config.metricsAPIs.custom=true,config.metricsAPIs.external=true"))
+	}
+	if s.markPods {
+		options.Values = loader.MergeMaps(options.Values, chart.Set("config.markPods=true"))
 	}
 	if e.installation, err = install.Apply(ctx, e.Config, options); err != nil {
 		return err

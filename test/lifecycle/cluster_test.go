@@ -56,8 +56,6 @@ type testCluster struct {
 	operator *operator
 	// services has the services by namespace. It does not change while they run.
 	services map[string]*service
-	// knowsManifestZero reports whether the CRD has scaleToZero.ignoreManifestZero.
-	knowsManifestZero bool
 
 	// started is when the scripts started, and paced is their time since then.
 	started       atomic.Pointer[time.Time]
@@ -153,7 +151,11 @@ func (c *testCluster) every(ctx context.Context, interval time.Duration, do func
 
 func (c *testCluster) startControlPlane(ctx context.Context, t *testing.T) *cluster.RunningNodes {
 	t.Helper()
-	c.env = env.New(t, env.Own(), env.ChartOf(c.root), env.Webhooks(), env.Guard(), env.TargetKinds(), env.MetricsAPIs(), env.Controllers(), env.NoAuditLog())
+	options := []env.Option{env.Own(), env.ChartOf(c.root), env.Webhooks(), env.Guard(), env.TargetKinds(), env.MetricsAPIs(), env.Controllers(), env.NoAuditLog()}
+	if c.knowsBusyPods {
+		options = append(options, env.MarkPods())
+	}
+	c.env = env.New(t, options...)
 	config := rest.CopyConfig(c.env.Config)
 	config.QPS, config.WarningHandlerWithContext = -1, rest.NoWarnings{}
 	custom, err := crds.Cache()
@@ -161,11 +163,6 @@ func (c *testCluster) startControlPlane(ctx context.Context, t *testing.T) *clus
 	require.NoError(t, install.ApplyCRDs(ctx, config, []*apiextensionsv1.CustomResourceDefinition{custom}))
 	c.client, err = client.New(config, client.Options{Scheme: env.Scheme})
 	require.NoError(t, err)
-
-	var crd apiextensionsv1.CustomResourceDefinition
-	require.NoError(t, c.client.Get(ctx, client.ObjectKey{Name: "autoscalers." + v1alpha1.GroupVersion.Group}, &crd))
-	scaleToZero := crd.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"].Properties["scaleToZero"]
-	_, c.knowsManifestZero = scaleToZero.Properties["ignoreManifestZero"]
 
 	c.metrics, err = metricsapi.Start(ctx, config, c)
 	require.NoError(t, err)

@@ -11,6 +11,7 @@
 //	job_test.go                         a Job that shares the workload's labels
 //	cluster_test.go, operator_test.go   the control plane, and the operator with its faults
 //	service_test.go, history_test.go    one run of a script, and its record
-//	judge_test.go, selfcheck_test.go    the rules, and tests of the test
+//	judge_test.go, longjobs_test.go     the rules
+//	selfcheck_test.go                   tests of the test
 //	lifecycle_test.go, reduce_test.go   settings, batches, and the reduction of a failed script
 package lifecycle

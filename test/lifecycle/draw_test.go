@@ -60,6 +60,10 @@ func draw(seed uint64) *script {
 	for _, what := range someOf(d, kinds.faults, d.faults()) {
 		s.events = append(s.events, d.spells(what)...)
 	}
+	if s.kind != opaqueKind && len(s.metrics) > 0 && d.chance(20) {
+		s.busyWait = oneOf(d, shortBusyWait, longBusyWait, longBusyWait, longBusyWait)
+		s.events = append(s.events, d.spells(longJobs)...)
+	}
 	if d.disturbed {
 		s.events = append(s.events, event{what: operatorKilled, at: 25 * time.Second, lasts: 5 * time.Second})
 	}
@@ -258,12 +262,16 @@ func (d dice) faults() []happening {
 // spells returns the times at which a fault is in effect: throughout the script, or once or twice.
 func (d dice) spells(what happening) []event {
 	e := event{what: what, lasts: lastFault}
-	isPodFault := slices.Contains(podFaults, what)
+	isPodFault := slices.Contains(podFaults, what) || what == longJobs
 	if isPodFault {
 		e.pods = oneOf(d, slots{0, 0}, slots{0, 1}, slots{1, lastSlot}, slots{2, lastSlot}, slots{0, lastSlot})
 	}
-	if what == podsSlow {
+	switch what {
+	case podsSlow:
 		e.pods = slots{0, lastSlot}
+	case longJobs:
+		// Kubernetes removes the newest pods first.
+		e.pods = oneOf(d, e.pods, slots{1, 1}, slots{2, 2}, slots{2, 3})
 	}
 	if isPodFault && d.chance(60) || d.chance(10) {
 		return []event{e}

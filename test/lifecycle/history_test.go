@@ -41,6 +41,8 @@ type moment struct {
 	scaler scaler
 	bounds bounds
 	paused bool
+	// sparesJobs is set if every AutoScaler has a busyThreshold.
+	sparesJobs bool
 	// bound is set if an AutoScaler shows that it has taken over, and leaderless while no operator leads.
 	bound, leaderless bool
 	// scheduled is the effect of the schedule, if that is active.
@@ -55,10 +57,12 @@ func (m *moment) suffers(kinds ...happening) bool {
 }
 
 type pod struct {
-	name string
-	slot int
+	name, image string
+	slot        int
 	// A pod that works takes a share of the load, which an unready one does only if it is busy.
 	ready, works, scraped bool
+	// hasJob is set while it runs a long job, and marked while it has the operator's annotation.
+	hasJob, marked bool
 }
 
 func countPods(pods []pod, matches func(pod) bool) int32 {
@@ -182,6 +186,9 @@ func (h *history) timeline(start time.Time) string {
 	previous := ""
 	for _, m := range h.moments {
 		text := fmt.Sprintf("    %d of %d pods Ready, %s, %s", m.ready(), len(m.pods), m.load, m.scaler)
+		if n := countPods(m.pods, func(p pod) bool { return p.hasJob }); n > 0 {
+			text += fmt.Sprintf(", %d long jobs", n)
+		}
 		if m.paused {
 			text += ", paused"
 		}

@@ -21,6 +21,8 @@ const (
 	ruleNoExcess   rule = "no write adds pods that nothing calls for"
 	ruleWakeServes rule = "a woken workload gets a Ready pod before it sleeps again"
 	ruleStepsWork  rule = "every documented step succeeds"
+	ruleSparesJobs rule = "no write interrupts a long job before the wait is over"
+	ruleNoMarks    rule = "no mark is left on a pod"
 )
 
 // These are times on the steady clock.
@@ -92,6 +94,8 @@ func (j judge) outcome(m *moment) (string, *violation) {
 	meaning := j.zeroBefore(math.MaxInt64)
 	demand, _ := j.demand(m.load)
 	switch {
+	case slices.ContainsFunc(m.pods, func(p pod) bool { return p.marked }):
+		return "", &violation{ruleNoMarks, "a pod still has the annotation " + markAnnotation}
 	case m.count == 0 && (meaning == stopped || meaning == ambiguous):
 		return "at 0, " + string(meaning), nil
 	case m.scaler == hpa:
@@ -167,6 +171,9 @@ func (j judge) review() []violation {
 		}
 		if enough, exceeds := j.addsUnneededPods(c, j.changes[:i]); exceeds {
 			report(ruleNoExcess, fmt.Sprintf("where %d pods were enough", enough))
+		}
+		if jobs := j.jobsAt(i); jobs.tooEarly > 0 {
+			report(ruleSparesJobs, fmt.Sprintf("and removed %d pods with long jobs", jobs.tooEarly))
 		}
 		if i > 0 && j.endsWakeEarly(j.changes[i-1], c) {
 			report(ruleWakeServes, "while the pods of the last wake were still starting")

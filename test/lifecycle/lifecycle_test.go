@@ -3,6 +3,7 @@
 package lifecycle
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 	"maps"
@@ -17,6 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
+	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/test/compat/release"
 	"example.com/platform/autoscale-operator/test/env"
 	"example.com/platform/autoscale-operator/test/env/binaries"
@@ -36,6 +38,8 @@ type programs struct {
 	root                  string
 	manager, plugin, helm string
 	operatorReplicas      int
+	// These report whether the CRD has ignoreManifestZero and busyThreshold.
+	knowsManifestZero, knowsBusyPods bool
 }
 
 // TestLifecycle takes its settings from the variables LIFECYCLE_*, which the Makefile describes.
@@ -45,9 +49,11 @@ func TestLifecycle(t *testing.T) {
 	p := buildPrograms(t, scripts)
 
 	var failed []result
+	var jobs jobCount
 	outcomes := map[string]int{}
 	runAll(t, p, "batch", scripts, func(r result) {
 		path := save(t, &r, "")
+		jobs.add(r.jobs)
 		if len(r.violations) == 0 {
 			outcomes[r.outcome]++
 			return
@@ -61,6 +67,7 @@ func TestLifecycle(t *testing.T) {
 		summary = append(summary, fmt.Sprintf("%s: %d", outcome, outcomes[outcome]))
 	}
 	t.Logf("How the %d scripts ended: %s", len(scripts), strings.Join(summary, "; "))
+	t.Logf("Long jobs at a scale-down: %d went on, %d were interrupted after a short wait, and %d too early", jobs.spared, jobs.afterWait, jobs.tooEarly)
 
 	failed = failed[:min(len(failed), setting(t, "REDUCE", defaultReductions))]
 	reduced := reduce(failed, func(scripts []*script, report func(result)) { runAll(t, p, "reduction", scripts, report) })
@@ -98,8 +105,14 @@ func buildPrograms(t *testing.T, scripts []*script) programs {
 	if commit := release.Commit(os.Getenv("LIFECYCLE_OPERATOR")); commit != "" {
 		p.root, p.manager, p.plugin = commit.Path(t), commit.Build(t, "manager"), commit.Build(t, "kubectl-autoscaler")
 	} else {
+		var err error
+		p.root, err = binaries.CheckoutRoot()
+		require.NoError(t, err)
 		p.plugin = env.Plugin(t)
 	}
+	crd, err := os.ReadFile(filepath.Join(p.root, "config", "crd", v1alpha1.GroupVersion.Group+"_autoscalers.yaml"))
+	require.NoError(t, err)
+	p.knowsManifestZero, p.knowsBusyPods = bytes.Contains(crd, []byte("ignoreManifestZero:")), bytes.Contains(crd, []byte("busyThreshold:"))
 	return p
 }
 

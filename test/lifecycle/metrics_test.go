@@ -134,6 +134,17 @@ func (c *testCluster) CustomMetrics(namespace, resourceName, metricName string, 
 		return []customv1beta2.MetricValue{valueOf("Service", "broker", units(m.load.queue))}
 	}
 	var all []customv1beta2.MetricValue
+	if metricName == longJobsMetric {
+		for _, p := range m.pods {
+			switch {
+			case p.scraped && p.hasJob:
+				all = append(all, valueOf("Pod", p.name, 1))
+			case p.scraped:
+				all = append(all, valueOf("Pod", p.name, 0))
+			}
+		}
+		return all
+	}
 	for podName, share := range m.scrape {
 		value := valueOf("Pod", podName, share)
 		value.WindowSeconds = new(int64(c.services[namespace].jobsWindow.Seconds()))

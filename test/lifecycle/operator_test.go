@@ -65,6 +65,9 @@ func startOperator(ctx context.Context, t *testing.T, c *testCluster, prometheus
 	t.Helper()
 	o := &operator{}
 	config := fmt.Sprintf("endpoints: [{name: main, url: %q}]\nmetricsAPIs: {custom: true, external: true}\n%s", prometheus, kinds.Config)
+	if c.knowsBusyPods {
+		config += "markPods: true\n"
+	}
 	var replicas []*replica
 	for range c.operatorReplicas {
 		port, err := c.env.Cluster().ReservePort()

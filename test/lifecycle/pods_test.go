@@ -25,6 +25,8 @@ const (
 	slowStart = 25 * time.Second
 	// busyReason marks a pod that is unready because it works.
 	busyReason = "Busy"
+	// markAnnotation is on each pod that the operator has marked to go first.
+	markAnnotation = "autoscale.example.com/previous-deletion-cost"
 )
 
 // placement is a pod's slot, and the time at which it got it, by the wall clock and in the script.
@@ -144,9 +146,12 @@ func (s *service) observePods(listed []*corev1.Pod, at time.Time) (pods, jobPods
 		placed, condition := s.place(p), readiness(p)
 		ready := condition.Status == corev1.ConditionTrue
 		running := p.Status.Phase == corev1.PodRunning && condition.Reason != crashReason
+		works := ready || condition.Reason == busyReason
+		spell, hasJobs := s.active(s.cluster.elapsed(), longJobs)
 		pods = append(pods, pod{
-			name: p.Name, slot: placed.slot, ready: ready, works: ready || condition.Reason == busyReason,
+			name: p.Name, image: p.Spec.Containers[0].Image, slot: placed.slot, ready: ready, works: works,
 			scraped: running && s.podFault(placed, at) != podsUnscraped,
+			hasJob:  works && hasJobs && spell.pods.contain(placed.slot), marked: metav1.HasAnnotation(p.ObjectMeta, markAnnotation),
 		})
 	}
 	s.mu.Lock()

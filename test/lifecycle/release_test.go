@@ -163,6 +163,10 @@ spec:
 		}
 		metrics = append(metrics, fmt.Sprintf("name: metric-%d, maxAgeSeconds: %.0f, %s", i, maxAge.Seconds(), source))
 	}
+	if s.busyWait > 0 && s.cluster.knowsBusyPods {
+		metrics = append(metrics, fmt.Sprintf(`name: %[1]s, maxAgeSeconds: %.0[2]f, pods: {metric: {name: %[1]s}}, busyThreshold: "0"`, longJobsMetric, maxAge.Seconds()))
+		text += fmt.Sprintf("  maxBusyWaitSeconds: %.0f\n", s.busyWait.Seconds())
+	}
 	text += metricsField(metrics)
 	if s.kind == opaqueKind {
 		text += fmt.Sprintf("  podWarmupSeconds: %.0f\n", opaqueWarmup.Seconds())

@@ -36,6 +36,8 @@ type setup struct {
 	// jobsWindow is the time that a sample of the metric jobs says it spans.
 	jobsWindow time.Duration
 	load       load
+	// busyWait is how long the AutoScaler waits for pods with long jobs. With 0 it does not know of them.
+	busyWait time.Duration
 }
 
 // unset stands for a count that a manifest or a command leaves out.
@@ -170,7 +172,8 @@ const (
 	podsCrash     happening = "pods crash"
 	podsUnscraped happening = "pods have no metrics"
 
-	jobRuns happening = "a Job runs with the workload's labels"
+	jobRuns  happening = "a Job runs with the workload's labels"
+	longJobs happening = "pods run long jobs"
 
 	metricsFail     happening = "metrics fail"
 	metricsHang     happening = "metrics hang"
@@ -190,7 +193,7 @@ var (
 	podFaults    = []happening{podsPending, podsSlow, podsUnready, podsBusy, podsCrash, podsUnscraped}
 	metricFaults = []happening{metricsFail, metricsHang, metricsThrottle, metricsLag, metricsStale}
 	writeFaults  = []happening{scaleWritesFail, scaleWritesHang, writesFail, responsesLost}
-	faults       = slices.Concat(podFaults, metricFaults, writeFaults, []happening{jobRuns, operatorKilled})
+	faults       = slices.Concat(podFaults, metricFaults, writeFaults, []happening{jobRuns, longJobs, operatorKilled})
 )
 
 func (e event) isStep() bool {
@@ -216,7 +219,7 @@ func (e event) String() string {
 		text += fmt.Sprintf(": %d to %d", e.bounds.low, e.bounds.high)
 	case slices.Contains([]happening{deployReplicas, toFixedCount, pause, scaleByHand}, e.what):
 		text += ": " + describeReplicas(e.replicas)
-	case slices.Contains(podFaults, e.what):
+	case slices.Contains(podFaults, e.what), e.what == longJobs:
 		text += fmt.Sprintf(": slots %d to %d", e.pods.first, e.pods.last)
 	}
 	if e.lasts > 0 {
@@ -238,6 +241,9 @@ func (s *script) String() string {
 	fmt.Fprintf(&text, "bounds %d to %d, metrics %q\n", s.bounds.low, s.bounds.high, s.metrics)
 	if s.has(jobs) {
 		fmt.Fprintf(&text, "a sample of jobs spans %s\n", s.jobsWindow)
+	}
+	if s.busyWait > 0 {
+		fmt.Fprintf(&text, "a scale-down waits for long jobs for %s\n", s.busyWait)
 	}
 	if s.canWake() {
 		fmt.Fprintf(&text, "with a minimum of 0: minActiveReplicas %d, startIdle %t, ignoreManifestZero %t\n", s.minActive, s.startIdle, s.ignoresZero)

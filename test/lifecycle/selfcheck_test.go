@@ -5,6 +5,7 @@ package lifecycle
 import (
 	"errors"
 	"slices"
+	"strconv"
 	"testing"
 	"time"
 
@@ -20,6 +21,8 @@ type story struct {
 	version int64
 	// pending are the slots whose pods do not run.
 	pending []int
+	// jobs are the slots whose pods run long jobs.
+	jobs []int
 }
 
 func newStory(count int32, l load) *story {
@@ -37,7 +40,9 @@ func (s *story) pass(d time.Duration) *story {
 		s.now.wall, s.now.steady, s.now.pods = s.now.wall.Add(sampleInterval), s.now.steady+sampleInterval, nil
 		for slot := range int(s.now.count) {
 			runs := !slices.Contains(s.pending, slot)
-			s.now.pods = append(s.now.pods, pod{slot: slot, ready: runs, works: runs, scraped: runs})
+			s.now.pods = append(s.now.pods, pod{
+				name: strconv.Itoa(slot), slot: slot, ready: runs, works: runs, scraped: runs, hasJob: slices.Contains(s.jobs, slot),
+			})
 		}
 		s.moments = append(s.moments, s.now)
 	}
@@ -97,6 +102,11 @@ func TestJudge(t *testing.T) {
 	slowPods := func(s *story) { s.pending, s.now.faults = []int{0, 1, 2, 3, 4, 5, 6, 7}, []happening{podsSlow} }
 	failingWrites := func(s *story) { s.now.faults = []happening{writesFail} }
 	stall := func(s *story) { s.now.wall = s.now.wall.Add(time.Minute) }
+	jobIn := func(slot int, wait, age time.Duration) *story {
+		return newStory(4, load{}).with(func(s *story) {
+			s.jobs, s.busyWait, s.now.sparesJobs, s.now.faults = []int{slot}, wait, true, []happening{longJobs}
+		}).pass(age)
+	}
 	for _, c := range []struct {
 		name   string
 		broken []rule
@@ -142,6 +152,10 @@ func TestJudge(t *testing.T) {
 			"rejects sleep before a woken pod is Ready",
 			asleep().with(slowPods).loadIs(busy).pass(pollInterval).operatorScales(4).loadIs(load{}).pass(window).operatorScales(0).review(), ruleWakeServes,
 		},
+		{"rejects a write that interrupts a long job", jobIn(3, longBusyWait, time.Minute).operatorScales(2).pass(window).review(), ruleSparesJobs},
+		{"accepts that for a job that has just begun", jobIn(3, longBusyWait, pollInterval).operatorScales(2).pass(window).review(), ""},
+		{"accepts that when the wait is over", jobIn(3, shortBusyWait, time.Minute).operatorScales(2).pass(window).review(), ""},
+		{"accepts a write that removes the other pods", jobIn(0, longBusyWait, time.Minute).operatorScales(2).pass(window).review(), ""},
 		{
 			"rejects a step that never succeeds",
 			newStory(4, busy).with(func(s *story) { s.steps = []step{{rejected: errors.New("denied")}} }).review(), ruleStepsWork,

@@ -41,6 +41,7 @@ type result struct {
 	script     *script
 	outcome    string
 	violations []violation
+	jobs       jobCount
 	// story is the timeline, with the AutoScaler's last conditions.
 	story string
 	// log has the operator's lines about the namespace.
@@ -104,7 +105,8 @@ func (s *service) run(ctx context.Context, p *person) result {
 	r := result{script: s.script, namespace: s.namespace}
 	var unsettled *violation
 	review := func(h *history) {
-		r.violations, r.story = judge{&s.setup, h}.review(), h.timeline(s.cluster.start())
+		j := judge{&s.setup, h}
+		r.violations, r.jobs, r.story = j.review(), j.countJobs(), h.timeline(s.cluster.start())
 	}
 	// A script that has failed already does not hold up its batch.
 	s.record(review)
@@ -191,6 +193,7 @@ func (s *service) observe(ctx context.Context, now instant, pods []*corev1.Pod) 
 	m.bound = slices.ContainsFunc(autoScalers.Items, func(a v1alpha1.AutoScaler) bool { return hasTakenOver(&a) })
 	m.scaler, m.bounds = inCharge(autoScalers.Items, hpas.Items)
 	m.paused = slices.ContainsFunc(autoScalers.Items, func(a v1alpha1.AutoScaler) bool { return a.PausedAt(now.wall) })
+	m.sparesJobs = !slices.ContainsFunc(autoScalers.Items, func(a v1alpha1.AutoScaler) bool { return !a.SparesBusyPods() })
 	if !now.wall.Before(s.scheduledFrom) && now.wall.Before(s.scheduledTo) {
 		m.scheduled = s.schedule.effect
 	}
