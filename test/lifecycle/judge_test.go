@@ -277,7 +277,7 @@ func (j judge) addsUnneededPods(c change, earlier []change) (enough int32, excee
 	if c.from == 0 && j.nothingWakes(j.during(j.loadKnownAfter()+maxAge, c.instant)) {
 		return 0, true
 	}
-	if j.kind == opaqueKind && c.wall.Sub(earlier[len(earlier)-1].wall) >= opaqueWarmup-pollInterval {
+	if j.kind == opaqueKind && c.wall.Sub(j.lastingChange(earlier).wall) >= opaqueWarmup-pollInterval {
 		return 0, false // The operator has to assume that the pods of the last change are running.
 	}
 	var demand, most int32
@@ -293,6 +293,18 @@ func (j judge) addsUnneededPods(c change, earlier []change) (enough int32, excee
 	}
 	// A workload that is given up wakes to its manifest's count.
 	return enough, c.from > 0 && c.to > enough
+}
+
+// lastingChange returns the last of some changes, other than a person's that was undone within a poll interval.
+func (j judge) lastingChange(changes []change) change {
+	last := len(changes) - 1
+	for ; last >= 2; last -= 2 {
+		undone, undoing := changes[last-1], changes[last]
+		if _, byOperator := j.writes[undone.version]; byOperator || undoing.to != undone.from || undoing.wall.Sub(undone.wall) > pollInterval {
+			break
+		}
+	}
+	return changes[last]
 }
 
 // nothingWakes reports whether an idle workload was left in peace, with an operator that could see that.

@@ -97,6 +97,7 @@ func (s *story) outcome() []rule {
 func TestJudge(t *testing.T) {
 	busy := load{traffic: 4, queue: 4}
 	asleep := func() *story { return newStory(1, load{}).operatorScales(0).pass(time.Minute) }
+	opaque := func() *story { return newStory(4, busy).with(func(s *story) { s.kind = opaqueKind }) }
 	abandon := func(s *story) { s.now.scaler = noScaler }
 	lowOrdinalsPending := func(s *story) { s.kind, s.pending = statefulSet, []int{0, 1} }
 	slowPods := func(s *story) { s.pending, s.now.faults = []int{0, 1, 2, 3, 4, 5, 6, 7}, []happening{podsSlow} }
@@ -146,6 +147,9 @@ func TestJudge(t *testing.T) {
 			newStory(6, load{traffic: 2}).with(lowOrdinalsPending).pass(time.Minute).operatorScales(4).review(), "",
 		},
 		{"rejects a scale-up beyond the load", newStory(4, busy).operatorScales(8).review(), ruleNoExcess},
+		{"accepts that where no pod can be seen", opaque().operatorScales(6).review(), ""},
+		{"accepts that after a count was restored", opaque().with(func(s *story) { s.set(1) }).operatorScales(4).operatorScales(6).review(), ""},
+		{"rejects a scale-up that compounds", opaque().operatorScales(6).pass(pollInterval).operatorScales(8).review(), ruleNoExcess},
 		{"rejects a wake without a cause", asleep().operatorScales(1).review(), ruleNoExcess},
 		{"accepts that after a stall", asleep().with(stall).pass(sampleInterval).operatorScales(1).review(), ""},
 		{
