@@ -199,10 +199,10 @@ func (r *Reconciler) openGuard(ctx context.Context, e *evaluation, phase v1alpha
 	return nil
 }
 
-// bindingsOf returns the bindings that name an AutoScaler.
+// bindingsOf returns the bindings that name an AutoScaler, which must not be changed.
 func (r *Reconciler) bindingsOf(ctx context.Context, key types.NamespacedName) ([]v1alpha1.ScaleBinding, error) {
 	var list v1alpha1.ScaleBindingList
-	err := r.Client.List(ctx, &list, client.InNamespace(key.Namespace), client.MatchingFields{bindingOwner: key.Name})
+	err := r.Client.List(ctx, &list, client.InNamespace(key.Namespace), client.MatchingFields{bindingOwner: key.Name}, readOnly)
 	return list.Items, err
 }
 

@@ -209,8 +209,7 @@ func TestOnlyAScaleWriteOfOursIsOurs(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			d := builders.Deployment("production", "web", 3)
 			d.ManagedFields = tc.entries
-			var found target
-			found.describe(&workload.Workload{Object: d, Kind: workload.Deployment})
+			found := target{writers: writersOf(&workload.Workload{Object: d, Kind: workload.Deployment})}
 			assert.Equal(t, tc.want, found.scaledByUs())
 		})
 	}

@@ -16,9 +16,9 @@ func TestNoteManualWake(t *testing.T) {
 	}
 
 	t.Run("starts over from a count that a person has set", func(t *testing.T) {
-		assert.Empty(t, afterIdle(target{replicas: 1, unowned: true}).held.answers())
+		assert.Empty(t, afterIdle(target{replicas: 1, writers: writers{unowned: true}}).held.answers())
 	})
 	t.Run("still owns a count that a deploy has removed, so that it is restored", func(t *testing.T) {
-		assert.Equal(t, "saw 0, restores 0", afterIdle(target{replicas: 1, unowned: true, unset: true}).held.answers())
+		assert.Equal(t, "saw 0, restores 0", afterIdle(target{replicas: 1, writers: writers{unowned: true}, unset: true}).held.answers())
 	})
 }

@@ -8,8 +8,6 @@ import (
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/types"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/scaling"
@@ -21,27 +19,20 @@ const podsForbiddenMessage = "the operator may not list and watch pods in this n
 // selectorTimeout bounds the read of a custom resource's scale, which a conversion webhook can hold up.
 const selectorTimeout = 5 * time.Second
 
-// cachedSelector is the selector of one version of a workload.
-type cachedSelector struct {
-	uid      types.UID
-	version  string
-	selector labels.Selector
-}
-
 // findSelector sets the target's selector, or returns an invalid sample that says why there is none. For
 // a custom resource that is a request, which is made once for each of its versions.
 func (r *Reconciler) findSelector(ctx context.Context, e *evaluation) scaling.Sample {
 	w, known := e.target.object, &e.state.selector
-	if known.uid != w.GetUID() || known.version != w.GetResourceVersion() {
+	if !known.isFor(versionOf(w)) {
 		ctx, cancel := context.WithTimeout(ctx, selectorTimeout)
 		defer cancel()
 		selector, err := w.PodSelector(ctx, r.Client)
 		if err != nil {
 			return invalid(v1alpha1.ReasonPodsUnavailable, "the selector of the pods cannot be read: "+publicMessage(err))
 		}
-		*known = cachedSelector{uid: w.GetUID(), version: w.GetResourceVersion(), selector: selector}
+		known.set(versionOf(w), selector)
 	}
-	if e.target.selector = known.selector; known.selector == nil {
+	if e.target.selector = known.value; known.value == nil {
 		return invalid(v1alpha1.ReasonInvalidSelector, fmt.Sprintf("the %s has no valid selector, so its pods are unknown; "+
 			"give spec.selector matchLabels or, for a custom resource, set labelSelectorPath in its CRD", e.workload().Kind()))
 	}

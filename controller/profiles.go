@@ -11,13 +11,14 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/scaling"
+	"example.com/platform/autoscale-operator/scaling/prometheus"
 	"example.com/platform/autoscale-operator/scaling/spec"
 )
 
 // profile returns a MetricProfile, or an invalid sample where it cannot be used.
 func (r *Reconciler) profile(ctx context.Context, a *v1alpha1.AutoScaler, name string) (*v1alpha1.MetricProfile, scaling.Sample, error) {
 	var p v1alpha1.MetricProfile
-	err := r.Client.Get(ctx, types.NamespacedName{Name: name}, &p)
+	err := r.Client.Get(ctx, types.NamespacedName{Name: name}, &p, readOnly)
 	switch {
 	case apierrors.IsNotFound(err):
 		r.validations.delete(name)
@@ -32,6 +33,34 @@ func (r *Reconciler) profile(ctx context.Context, a *v1alpha1.AutoScaler, name s
 		return &p, invalid(v1alpha1.ReasonProfileForbidden, fmt.Sprintf("MetricProfile %q does not allow namespace %q", name, a.Namespace)), nil
 	}
 	return &p, scaling.Sample{}, nil
+}
+
+// profileQueries are the queries for the present load of a metric with a MetricProfile.
+type profileQueries struct {
+	total prometheus.MetricQuery
+	// perPod is nil if the profile has none.
+	perPod *prometheus.MetricQuery
+	err    error
+}
+
+// queryInputs identifies what a metric's queries are made from.
+type queryInputs struct {
+	generation int64
+	profile    version
+}
+
+func (e *evaluation) profileQueries(i int) profileQueries {
+	a, profile := e.autoScaler, e.inputs[i].profile
+	if len(e.state.queries) != len(e.inputs) {
+		e.state.queries = make([]memo[queryInputs, profileQueries], len(e.inputs))
+	}
+	return e.state.queries[i].get(queryInputs{a.Generation, versionOf(profile)}, func() (q profileQueries) {
+		if q.total, q.err = spec.MetricQuery(a, i, profile); q.err == nil && profile.Spec.PerPod != nil {
+			q.perPod = new(prometheus.MetricQuery)
+			*q.perPod, q.err = spec.PodQuery(a, i, profile)
+		}
+		return q
+	})
 }
 
 // queryError is the sample of a metric that cannot be queried.

@@ -28,6 +28,9 @@ const FieldManager = "autoscale-operator"
 // conflictDelay gives the cache time to catch up after a lost race.
 const conflictDelay = time.Second
 
+// readOnly spares the copy of a cached object, which is a fifth of an evaluation. The object must not be changed.
+const readOnly = client.UnsafeDisableDeepCopy
+
 // Sampler sends the queries of AutoScalers and keeps their samples, so that no worker waits
 // for the network.
 type Sampler interface {
@@ -121,7 +124,7 @@ func workloadsOr(workloads *workload.Cache, kinds workload.Kinds, c client.Reade
 // that. The status is derived from it at the end.
 type evaluation struct {
 	now        time.Time
-	autoScaler *v1alpha1.AutoScaler // as the cache has it
+	autoScaler *v1alpha1.AutoScaler // the cache's own, like the workload and the profiles
 	state      *state
 	limits     v1alpha1.Limits
 
@@ -158,7 +161,7 @@ type evaluation struct {
 // derives the status.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	var a v1alpha1.AutoScaler
-	err := r.Client.Get(ctx, req.NamespacedName, &a)
+	err := r.Client.Get(ctx, req.NamespacedName, &a, readOnly)
 	switch {
 	case apierrors.IsNotFound(err) || err == nil && a.DeletionTimestamp != nil:
 		r.forget(req.NamespacedName)

@@ -90,9 +90,10 @@ func (r *Reconciler) releasePods(key types.NamespacedName) {
 // there are none.
 func (e *evaluation) addProfileQueries(to *subscription[prometheus.MetricQuery], i int) scaling.Sample {
 	in := &e.inputs[i]
-	live, err := spec.MetricQuery(e.autoScaler, i, in.profile)
-	if err != nil {
-		return queryError(in.profile, err)
+	queries := e.profileQueries(i)
+	live := queries.total
+	if queries.err != nil {
+		return queryError(in.profile, queries.err)
 	}
 	switch past := spec.PastLoadQuery(e.autoScaler, in.profile, live, e.now); {
 	case e.autoScaler.Spec.Metrics[i].IsBusyOnly():
@@ -104,10 +105,8 @@ func (e *evaluation) addProfileQueries(to *subscription[prometheus.MetricQuery],
 	default:
 		to.add(past[0], use{metric: i, past: true}, past[0].Timeout)
 	}
-	if in.profile.Spec.PerPod != nil && !in.usesTotal {
-		if live, err = spec.PodQuery(e.autoScaler, i, in.profile); err != nil {
-			return queryError(in.profile, err)
-		}
+	if queries.perPod != nil && !in.usesTotal {
+		live = *queries.perPod
 	}
 	to.add(live, use{metric: i}, live.Timeout)
 	return scaling.Sample{}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/resourceversion"
 
@@ -41,8 +42,10 @@ type state struct {
 	awaitingSince time.Time
 	blocked       blockedState
 
-	// selector is the workload's as of a resourceVersion.
-	selector cachedSelector
+	selector memo[version, labels.Selector]
+	writers  memo[version, writers]
+	// queries has an entry for each metric.
+	queries []memo[queryInputs, profileQueries]
 
 	// shadow is the count of a dry run; nil where there is none.
 	shadow *count

@@ -126,7 +126,7 @@ func (r *Reconciler) writeStatus(ctx context.Context, e *evaluation) error {
 	if e.unchanged {
 		return nil
 	}
-	next := e.autoScaler.DeepCopy()
+	next := *e.autoScaler
 	next.Status = *e.status()
 	r.Telemetry.logDecision(log.FromContext(ctx), e, &next.Status)
 	if !e.worthWriting(&next.Status) || !r.hasWriteSlot(e, false) {
@@ -173,9 +173,10 @@ func withoutDecisionTimes(s *v1alpha1.AutoScalerStatus) *v1alpha1.AutoScalerStat
 	return s
 }
 
-// withoutLoad returns the new status with the stored values of what only follows the load.
+// withoutLoad returns the new status with the stored values of what only follows the load. It shares memory with both.
 func (e *evaluation) withoutLoad(next *v1alpha1.AutoScalerStatus) *v1alpha1.AutoScalerStatus {
-	before, steady := &e.autoScaler.Status, next.DeepCopy()
+	before, steady := &e.autoScaler.Status, new(*next)
+	steady.Conditions = slices.Clone(next.Conditions)
 	if slices.Equal(before.LastDecision.Schedules, steady.LastDecision.Schedules) {
 		steady.LastDecision = before.LastDecision
 	}

@@ -36,14 +36,25 @@ type target struct {
 	zero zeroKind
 	// selector selects the workload's pods. It is nil if they are unknown or not needed.
 	selector labels.Selector
-	// scaledBy is the field manager of the last change of the replica count, if that was a /scale write.
-	scaledBy string
-	// unowned: no field manager owns the replica count.
-	unowned bool
-	// setBy names the other field managers that own the replica count.
-	setBy []string
+	writers
 	// failure is why the workload cannot create pods, such as an exceeded quota.
 	failure string
+}
+
+// writers is what managedFields say about the replica count.
+type writers struct {
+	// scaledBy is the field manager of its last change, if that was a /scale write.
+	scaledBy string
+	// unowned: no field manager owns it.
+	unowned bool
+	// setBy names the other field managers that own it.
+	setBy []string
+}
+
+func writersOf(w *workload.Workload) writers {
+	managers := w.FieldManagers()
+	unowned := len(managers) == 0
+	return writers{scaledBy: w.ScaledBy(), unowned: unowned, setBy: slices.DeleteFunc(managers, func(name string) bool { return name == FieldManager })}
 }
 
 // idle reports whether the count is an AutoScaler's own 0.
@@ -86,6 +97,7 @@ func (r *Reconciler) findTarget(ctx context.Context, e *evaluation) (bool, error
 		e.state.contention = nil
 	}
 	t.describe(w)
+	t.writers = e.state.writers.get(versionOf(w), func() writers { return writersOf(w) })
 	e.observeBlocked()
 	r.checkStoredCount(e)
 	if _, known := e.state.held.lastSeen(t.uid); e.autoScaler.Status.TargetUID != t.uid && !known {
@@ -104,7 +116,7 @@ func (r *Reconciler) readTarget(ctx context.Context, e *evaluation) (*workload.W
 		return nil, nil //nolint:nilerr // a kind that is not enabled is a fact of the evaluation
 	}
 	t.kind = kind
-	w, err := workload.Get(ctx, workloadsOr(r.Workloads, r.Kinds, r.Client), kind, t.key)
+	w, err := workload.Get(ctx, workloadsOr(r.Workloads, r.Kinds, r.Client), kind, t.key, readOnly)
 	switch {
 	case meta.IsNoMatchError(err):
 		t.missing, t.message = v1alpha1.ReasonTargetNotFound, fmt.Sprintf("the cluster does not serve %s of %s; install its CRD", kind.Kind, kind.APIVersion)
@@ -152,7 +164,4 @@ func (t *target) describe(w *workload.Workload) {
 	if !w.HasReady {
 		t.ready = t.replicas // unless the pods tell more
 	}
-	managers := w.FieldManagers()
-	t.scaledBy, t.unowned = w.ScaledBy(), len(managers) == 0
-	t.setBy = slices.DeleteFunc(managers, func(name string) bool { return name == FieldManager })
 }
