@@ -130,17 +130,24 @@ type removal struct {
 	cause, obstacle string
 }
 
-// noteRemoval remembers the busy pods of a scale-down that has just been written.
-func (e *evaluation) noteRemoval() {
-	d, to := e.decision.Busy, e.decision.Replicas
+// removalAt describes the write of a count. It is nil unless that is a scale-down while pods are busy.
+func (e *evaluation) removalAt(to int32) *removal {
+	d := e.decision.Busy
 	if d == nil || len(d.Pods) == 0 || to >= e.target.replicas {
-		return
+		return nil
 	}
-	e.state.removal = &removal{
+	return &removal{
 		count: count{target: e.target.uid, replicas: to, at: e.now},
 		busy:  slices.Clone(d.Pods), cause: d.Cause, obstacle: e.busy.obstacle,
 	}
-	e.requeueAfter = min(e.requeueAfter, conflictDelay)
+}
+
+// confirmRemoval starts to look for the busy pods of the last write, which is now known to have succeeded.
+func (s *state) confirmRemoval(e *evaluation) {
+	if s.sentRemoval != nil {
+		s.removal, s.sentRemoval = s.sentRemoval, nil
+		e.requeueAfter = min(e.requeueAfter, conflictDelay)
+	}
 }
 
 // reportRemovedPods reports the busy pods that the last scale-down has removed since the last evaluation.

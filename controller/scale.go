@@ -63,7 +63,6 @@ func (r *Reconciler) scale(ctx context.Context, e *evaluation) (bool, error) {
 	}
 	e.state.scaled(e, to, version)
 	e.scaled = true
-	e.noteRemoval()
 	r.Telemetry.observeWrite(e)
 	return true, nil
 }
@@ -89,6 +88,7 @@ func (r *Reconciler) writeScale(ctx context.Context, e *evaluation, replicas int
 	scale.Spec.Replicas = replicas
 	// The write may succeed without an answer. managedFields tell at the next evaluation.
 	e.state.held.writeSent(count{target: e.target.uid, replicas: e.target.replicas})
+	e.state.sentRemoval = e.removalAt(replicas)
 	err = r.updateScale(ctx, e.target.kind, scale)
 	return scale.ResourceVersion, err
 }

@@ -56,7 +56,9 @@ type state struct {
 	effect   effectState
 	marks    markState
 	// removal is the last scale-down until it is known which pods it removed.
-	removal     *removal
+	removal *removal
+	// sentRemoval is a scale-down whose write is not known to have succeeded.
+	sentRemoval *removal
 	observation observation
 }
 
@@ -133,6 +135,7 @@ func (s *state) scaled(e *evaluation, to int32, version string) {
 func (s *state) wrote(e *evaluation, from, to int32) {
 	s.applied = &count{target: e.target.uid, replicas: to, at: e.now}
 	s.held.wrote(*s.applied)
+	s.confirmRemoval(e)
 	if to < from {
 		s.lastDown = e.now
 	}

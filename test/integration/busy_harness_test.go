@@ -73,7 +73,9 @@ type workers struct {
 	podAccount *rest.Config
 	// betweenPolls runs before each evaluation.
 	betweenPolls func()
-	patches      atomic.Int32
+	// aroundScale carries each write of the count, which follows the reconciler's last check.
+	aroundScale func(send func() (*http.Response, error)) (*http.Response, error)
+	patches     atomic.Int32
 
 	operator *operatorProcess
 }
@@ -146,6 +148,9 @@ func (w *workers) countWrites(p *operatorProcess) roundTripper {
 		isWrite := strings.HasPrefix(name, "patch ") || strings.HasPrefix(name, "update ")
 		if name == "patch pods" {
 			w.patches.Add(1)
+		}
+		if isWrite && strings.HasSuffix(name, "/scale") && w.aroundScale != nil {
+			return w.aroundScale(send)
 		}
 		if !isWrite || p.writesLeft.Load() <= 0 && p.ctx.Err() == nil {
 			return send()
@@ -323,6 +328,25 @@ func (w *workers) waiting() string {
 		return message != "" && a.Status.Busy.Deadline != nil
 	})
 	return message
+}
+
+// reported evaluates until the workload has this many pods. It checks that each busy pod that went is counted
+// under the reason and named in an event, and returns those events.
+func (w *workers) reported(reason string, pods int) string {
+	w.Helper()
+	w.until("the scale-down", func() bool { return len(w.pods()) == pods && len(w.watched()) == pods })
+	w.poll()
+	remaining := w.names()
+	removed := slices.DeleteFunc(slices.Clone(w.busy), func(name string) bool { return slices.Contains(remaining, name) })
+	require.NotEmpty(w, removed, "no busy pod was removed")
+	counts := w.removedBusyPods()
+	maps.DeleteFunc(counts, func(_ string, count float64) bool { return count == 0 })
+	require.Equal(w, map[string]float64{reason: float64(len(removed))}, counts)
+	events := strings.Join(w.events.take("BusyPodRemoved"), "\n")
+	for _, name := range removed {
+		require.Contains(w, events, name)
+	}
+	return events
 }
 
 // removedBusyPods returns the counter by its reason.

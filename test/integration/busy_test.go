@@ -6,6 +6,7 @@ package integration
 import (
 	"cmp"
 	"encoding/pem"
+	"errors"
 	"fmt"
 	"io"
 	"math/rand/v2"
@@ -29,6 +30,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	externalv1beta1 "k8s.io/metrics/pkg/apis/external_metrics/v1beta1"
 	metricsv1beta1 "k8s.io/metrics/pkg/apis/metrics/v1beta1"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
@@ -65,6 +67,10 @@ func TestBusyPods(t *testing.T) {
 		"a hanging webhook delays no scale-up":        c.testHangingWebhook,
 		"an overwritten mark is set again":            c.testOverwrittenOnce,
 		"a tool that overwrites every mark wins":      c.testOverwrittenAlways,
+		"a mark is overwritten at the last moment":    c.testOverwrittenLast,
+		"a busy pod turns unready at the last moment": c.testUnreadyLast,
+		"a lowered maximum ends the wait":             c.testLoweredMaximum,
+		"a write without a response is reported":      c.testLostResponse,
 		"a pod that takes a job loses its mark":       c.testJobAfterMark,
 		"the wait survives a restart, and ends":       c.testWait,
 		"a busy last pod stays, unless it is stopped": c.testZero,
@@ -275,6 +281,72 @@ func (c *busyCluster) testOverwrittenAlways(t *testing.T) {
 	assert.Equal(t, "7", w.pods()[w.names()[1]].Annotations[corev1.PodDeletionCost], "the other tool's cost stays")
 }
 
+// atTheLastMoment changes pods after the reconciler's last check, and sends its write of the count once the
+// ReplicaSet controller has seen the change. That controller has one watch for all pods, so it has seen the
+// change when it reports a later one to a pod of another workload.
+func (w *workers) atTheLastMoment(change func()) {
+	witness := w.cluster.start(w.T, workload.Deployment, 1)
+	w.aroundScale = func(send func() (*http.Response, error)) (*http.Response, error) {
+		w.aroundScale = nil
+		change()
+		witness.setReady(witness.pods()[witness.names()[0]], corev1.ConditionFalse)
+		witness.awaitReady(0)
+		return send()
+	}
+}
+
+func (c *busyCluster) testOverwrittenLast(t *testing.T) {
+	w := c.start(t, workload.Deployment, 4)
+	w.atTheLastMoment(func() { require.True(t, w.overwriteMarks()) })
+	w.needed, w.busy = 1, w.names()[:1]
+	assert.Contains(t, w.reported("OrderNotFollowed", 1), "another tool may have changed a deletion cost")
+	w.until("the mark to go", func() bool { return len(w.marked()) == 0 })
+	assert.Equal(t, map[string]string{corev1.PodDeletionCost: "7"}, w.pods()[w.names()[0]].Annotations, "the other tool's cost stays")
+}
+
+// The unready pod changes the Deployment's status, so the API server rejects the write as stale.
+func (c *busyCluster) testUnreadyLast(t *testing.T) {
+	w := c.start(t, workload.Deployment, 3)
+	w.atTheLastMoment(func() {
+		w.setReady(w.pods()[w.busy[0]], corev1.ConditionFalse)
+		w.awaitReady(2)
+	})
+	w.needed, w.busy = 1, w.names()[:1]
+	assert.Contains(t, w.waiting(), w.busy[0])
+	w.until("the marks to go", func() bool { return len(w.marked()) == 0 })
+	assert.Len(t, w.names(), 3)
+	assert.Empty(t, w.events.take("BusyPodRemoved"))
+}
+
+func (c *busyCluster) testLoweredMaximum(t *testing.T) {
+	w := c.start(t, workload.Deployment, 3)
+	w.busy = w.names()
+	w.edit(func(s *v1alpha1.AutoScalerSpec) { s.MaxReplicas = 2 })
+	w.waiting()
+	require.EqualValues(t, 3, w.replicas())
+	w.clock.skip(defaultBusyWait)
+	assert.Contains(t, w.reported("MaxReplicasLowered", 2), "the count had been above maxReplicas")
+}
+
+func (c *busyCluster) testLostResponse(t *testing.T) {
+	w := c.start(t, workload.Deployment, 2)
+	w.needed, w.busy = 1, w.names()
+	w.waiting()
+	w.clock.skip(defaultBusyWait)
+	errLost := errors.New("the response was lost")
+	w.aroundScale = func(send func() (*http.Response, error)) (*http.Response, error) {
+		response, err := send()
+		require.NoError(t, err)
+		require.NoError(t, response.Body.Close())
+		return nil, errLost
+	}
+	w.await("the write", func() bool {
+		_, err := w.operator.Reconcile(w.operator.ctx, ctrl.Request{NamespacedName: w.key()})
+		return errors.Is(err, errLost)
+	})
+	assert.Contains(t, w.reported("WaitExpired", 1), "it had waited for maxBusyWaitSeconds")
+}
+
 func (c *busyCluster) testJobAfterMark(t *testing.T) {
 	w := c.start(t, workload.Deployment, 3)
 	for _, pod := range w.pods() {
@@ -311,11 +383,7 @@ func (c *busyCluster) testWait(t *testing.T) {
 	assert.Zero(t, w.patches.Load(), "while it waits")
 
 	w.clock.skip(busy.Deadline.Sub(w.clock.Now()) + time.Second)
-	w.until("the report", func() bool { return w.removedBusyPods()["WaitExpired"] == 2 })
-	events := w.events.take("BusyPodRemoved")
-	require.NotEmpty(t, events)
-	assert.Contains(t, events[0], "it had waited for maxBusyWaitSeconds")
-	assert.Len(t, w.names(), 1)
+	assert.Contains(t, w.reported("WaitExpired", 1), "it had waited for maxBusyWaitSeconds")
 }
 
 func (c *busyCluster) testZero(t *testing.T) {
