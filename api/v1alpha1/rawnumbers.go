@@ -40,11 +40,13 @@ func (n rawNumber) isStep() bool {
 
 func (n rawNumber) isShare() bool { return n.name == "toleranceUp" || n.name == "toleranceDown" }
 
-// check returns the error of a quantity, threshold or step.
+// check returns the error of a quantity, share, threshold or step.
 func (n rawNumber) check(text string) (err error) {
 	switch {
 	case n.isStep():
 		_, _, err = ParseStep(intstr.FromString(text))
+	case n.isShare():
+		_, err = ParseShare(text)
 	case n.name == "activationThreshold", n.name == "busyThreshold":
 		_, err = ParseThreshold(text)
 	default:
@@ -59,9 +61,14 @@ func UnquotedFractions(specJSON []byte) field.ErrorList {
 	var errs field.ErrorList
 	for _, n := range rawNumbers(field.NewPath("spec"), "spec", specJSON) {
 		var number float64
-		if !n.isStep() && json.Unmarshal(n.raw, &number) == nil && number != math.Trunc(number) {
-			errs = append(errs, field.Invalid(n.path, number, fmt.Sprintf("a fraction must be quoted: write %q", n.raw)))
+		if n.isStep() || json.Unmarshal(n.raw, &number) != nil || number == math.Trunc(number) {
+			continue
 		}
+		detail := fmt.Sprintf("a fraction must be quoted: write %q", n.raw)
+		if err := n.check(string(n.raw)); err != nil { // quotes would not help
+			detail = err.Error()
+		}
+		errs = append(errs, field.Invalid(n.path, number, detail))
 	}
 	return errs
 }

@@ -17,6 +17,13 @@ func TestUnquotedFractions(t *testing.T) {
 		assert.Equal(t, "spec.metrics[2].pods.target.averageValue", errs[1].Field)
 		assert.Equal(t, "spec.behavior.toleranceUp", errs[2].Field)
 	})
+	t.Run("does not suggest quotes for a negative fraction", func(t *testing.T) {
+		errs := UnquotedFractions([]byte(`{"behavior": {"toleranceUp": -0.1}, "metrics": [{"targetPerReplica": -0.5, "busyThreshold": -0.5}]}`))
+		require.Len(t, errs, 3)
+		for i, want := range []error{errDecimal, errThreshold, errShare} {
+			assert.Equal(t, want.Error(), errs[i].Detail)
+		}
+	})
 	t.Run("leaves wrong types to the schema", func(t *testing.T) {
 		for _, spec := range []string{``, `null`, `[]`, `{"metrics": 0.5}`, `{"metrics": [0.5, null]}`, `{"behavior": [0.5]}`, `{"metrics": [{"targetPerReplica": 1e999}]}`} {
 			assert.Empty(t, UnquotedFractions([]byte(spec)), spec)
