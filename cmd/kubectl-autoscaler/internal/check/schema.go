@@ -139,12 +139,14 @@ func (k *kind) validate(ctx context.Context, u *unstructured.Unstructured) field
 	if slices.ContainsFunc(errs, isOversized) {
 		return append(errs, field.InternalError(nil, errUnchecked))
 	}
+	// The rules come first, because they would report a removed field as missing.
+	ruleErrs := k.validateRules(ctx, u, errs)
 	for _, err := range errs {
 		if err.Type == field.ErrorTypeTypeInvalid {
 			removeField(u.Object, err.Field)
 		}
 	}
-	return append(errs, k.validateRules(ctx, u, errs)...)
+	return append(errs, ruleErrs...)
 }
 
 // isOversized reports an error after which the cost of the CEL rules has no bound.

@@ -379,6 +379,11 @@ func TestAllErrors(t *testing.T) {
 			`spec.metrics[1].targetPerReplica: Invalid value: 0.5: a fraction must be quoted: write "0.5"`, "spec.metrics[2].targetPerReplica",
 		}}.check(t)
 	})
+	t.Run("does not take a field of the wrong type for a missing one", func(t *testing.T) {
+		enter(t, tree{"web.yaml": webWith("  maxReplicas: 20\n", "  maxReplicas: 20\n  maxBusyWaitSeconds: 600\n") +
+			"  - {name: busy, resource: {name: cpu}, busyThreshold: 0.5}\n"})
+		outcome{cli.ExitFound, []string{`spec.metrics[1].busyThreshold: Invalid value: 0.5: a fraction must be quoted: write "0.5"`}}.check(t)
+	})
 }
 
 func TestSARIF(t *testing.T) {
