@@ -13,12 +13,19 @@ const (
 		"to let idle pods go first, ask the platform's administrator to set config.markPods in the chart's values"
 	warnKindWithoutOrder = "spec.metrics: the operator cannot choose which pods a %s removes, so with a busyThreshold it shrinks only " +
 		"while all its pods are idle, or after maxBusyWaitSeconds"
-	warnBusyInPercent = "spec.metrics[%d].busyThreshold: is %g%% of the request, so almost every pod counts as busy; write a percentage, such as 20"
-	warnBusyInCores   = "spec.metrics[%d].busyThreshold: is %g cores, so hardly any pod counts as busy; without a Utilization target, write an amount such as 200m"
+	warnBusyInPercent    = "spec.metrics[%d].busyThreshold: is %g%% of the request, so almost every pod counts as busy; write a percentage, such as 20"
+	warnBusyInCores      = "spec.metrics[%d].busyThreshold: is %g cores, so hardly any pod counts as busy; without a Utilization target, write an amount such as 200m"
+	warnBusyInBytes      = "spec.metrics[%d].busyThreshold: is %g bytes, so every pod counts as busy; without a Utilization target, write an amount such as 200Mi"
+	warnBusyAboveRequest = "spec.metrics[%d].busyThreshold: %s is read as a percentage of the request, so no pod counts as busy; write a percentage, such as 20"
+	warnBusyAtAnyCPU     = "spec.metrics[%d].busyThreshold: is 0, but idle pods use some CPU too and would count as busy; write an amount above their usage, such as 200m"
 )
 
-// implausibleCores is the lowest CPU threshold that was probably meant as a percentage.
-const implausibleCores = 5
+// Thresholds beyond these bounds were probably meant in another unit.
+const (
+	implausibleCores   = 5
+	implausibleBytes   = 1e6
+	implausiblePercent = 1e6
+)
 
 // orderWarnings says what is lost if the operator cannot choose the pods that a scale-down removes.
 func (v *AutoScalerValidator) orderWarnings(a *v1alpha1.AutoScaler) []string {
@@ -39,8 +46,15 @@ func busyUnitWarnings(i int, m *v1alpha1.MetricSpec, measure *scaling.PodMetric,
 		return nil
 	}
 	var warnings warningList
-	isCPU := request.Resource == string(v1alpha1.ResourceCPU)
-	warnings.addIf(measure.RelativeToRequest && threshold < 1, warnBusyInPercent, i, threshold)
-	warnings.addIf(!measure.RelativeToRequest && isCPU && threshold >= implausibleCores, warnBusyInCores, i, threshold)
+	switch resource := v1alpha1.ResourceName(request.Resource); {
+	case measure.RelativeToRequest:
+		warnings.addIf(threshold < 1, warnBusyInPercent, i, threshold)
+		warnings.addIf(threshold >= implausiblePercent, warnBusyAboveRequest, i, m.BusyThreshold)
+	case resource == v1alpha1.ResourceCPU:
+		warnings.addIf(threshold == 0, warnBusyAtAnyCPU, i)
+		warnings.addIf(threshold >= implausibleCores, warnBusyInCores, i, threshold)
+	case resource == v1alpha1.ResourceMemory:
+		warnings.addIf(threshold < implausibleBytes, warnBusyInBytes, i, threshold)
+	}
 	return warnings
 }

@@ -40,19 +40,31 @@ func TestOrderWarnings(t *testing.T) {
 }
 
 func TestBusyUnitWarnings(t *testing.T) {
-	relative := func(threshold string) *v1alpha1.AutoScaler {
-		a := builders.MakeAutoScaler("ns", "web").Utilization(v1alpha1.ResourceCPU, 60).Obj()
+	const cpu, memory = v1alpha1.ResourceCPU, v1alpha1.ResourceMemory
+	relative := func(resource v1alpha1.ResourceName, threshold string) *v1alpha1.AutoScaler {
+		a := builders.MakeAutoScaler("ns", "web").Utilization(resource, 60).Obj()
 		a.Spec.Metrics[0].BusyThreshold = threshold
+		return a
+	}
+	absolute := func(resource v1alpha1.ResourceName, threshold string) *v1alpha1.AutoScaler {
+		a := builders.MakeAutoScaler("ns", "web").BusyByCPU(threshold).Obj()
+		a.Spec.Metrics[0].Resource.Name = resource
 		return a
 	}
 	for name, tc := range map[string]struct {
 		autoScaler *v1alpha1.AutoScaler
 		want       []string
 	}{
-		"accept a percentage":         {relative("20"), nil},
-		"accept millicores":           {builders.MakeAutoScaler("ns", "web").BusyByCPU("200m").Obj(), nil},
-		"find cores for a percentage": {relative("200m"), []string{fmt.Sprintf(warnBusyInPercent, 0, 0.2)}},
-		"find a percentage for cores": {builders.MakeAutoScaler("ns", "web").BusyByCPU("20").Obj(), []string{fmt.Sprintf(warnBusyInCores, 0, 20.0)}},
+		"accept a percentage":          {relative(cpu, "20"), nil},
+		"accept more than the request": {relative(cpu, "150"), nil},
+		"accept millicores":            {absolute(cpu, "200m"), nil},
+		"accept mebibytes":             {absolute(memory, "200Mi"), nil},
+		"accept no jobs":               {builders.MakeAutoScaler("ns", "web").BusyByJobs().Obj(), nil},
+		"find cores for a percentage":  {relative(cpu, "200m"), []string{fmt.Sprintf(warnBusyInPercent, 0, 0.2)}},
+		"find bytes for a percentage":  {relative(memory, "200Mi"), []string{fmt.Sprintf(warnBusyAboveRequest, 0, "200Mi")}},
+		"find a percentage for cores":  {absolute(cpu, "20"), []string{fmt.Sprintf(warnBusyInCores, 0, 20.0)}},
+		"find a percentage for bytes":  {absolute(memory, "80"), []string{fmt.Sprintf(warnBusyInBytes, 0, 80.0)}},
+		"find no CPU at all":           {absolute(cpu, "0"), []string{fmt.Sprintf(warnBusyAtAnyCPU, 0)}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := store(t)

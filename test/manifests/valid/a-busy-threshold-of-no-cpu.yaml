@@ -1,0 +1,19 @@
+# given: deployment, profile
+# warn: spec.metrics[1].busyThreshold: is 0, but idle pods use some CPU too and would count as busy; write an amount above their usage, such as 200m
+# warn: spec.metrics: with a busyThreshold, this workload shrinks only while all its pods are idle, …
+apiVersion: autoscale.example.com/v1alpha1
+kind: AutoScaler
+metadata:
+  name: web
+  namespace: production
+spec:
+  targetRef:
+    name: web
+  maxReplicas: 20
+  metrics:
+  - name: load
+    metricProfileRef: web-total-qps
+    targetPerReplica: 100
+  - name: cpu
+    resource: {name: cpu}
+    busyThreshold: 0
