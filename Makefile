@@ -249,7 +249,8 @@ test-apiserver: ## Install, claim, guard, scale and deploy on another Kubernetes
 	$(if $(APISERVER),,$(error set APISERVER to the path of a kube-apiserver binary))
 	@'$(abspath $(APISERVER))' --version
 	@AUTOSCALE_OPERATOR_APISERVER='$(abspath $(APISERVER))' $(GO_TEST_INTEGRATION) -timeout=20m -count=1 \
-		-run='^(TestInstall|TestEachToolReleasesWhatAnAutoScalerHolds|TestGuardOfKinds|TestIgnoreManifestZero)$$' ./test/upgrade ./test/releases ./test/integration
+		-run='^(TestInstall|TestEachToolReleasesWhatAnAutoScalerHolds|TestGuardOfKinds|TestIgnoreManifestZero)$$|^TestBusyPods$$/can_change_nothing_else' \
+		./test/upgrade ./test/releases ./test/integration
 
 .PHONY: test-upgrade
 test-upgrade: ## Install each released commit with Helm, upgrade it to the checkout and roll it back.

@@ -120,10 +120,10 @@ func (c *busyCluster) testRandom(t *testing.T, seed uint64, rounds int) {
 	assert.Empty(t, w.events.take("BusyPodRemoved", "MarkingFailed"))
 }
 
+// make test-apiserver selects this case by its name, and runs it on the oldest supported Kubernetes.
 func (c *busyCluster) testAdmissionPolicy(t *testing.T) {
 	w := c.start(t, workload.Deployment, 1)
 	pod := w.pods()[w.names()[0]]
-	require.NoError(t, c.Client.Patch(t.Context(), pod, client.RawPatch(types.MergePatchType, []byte(`{"metadata": {"annotations": {"team": "a"}}}`))))
 	operator, err := client.New(c.installation.Config, client.Options{Scheme: env.Scheme})
 	require.NoError(t, err)
 	patch := func(as client.Client, body string) error {
@@ -131,6 +131,17 @@ func (c *busyCluster) testAdmissionPolicy(t *testing.T) {
 	}
 	const image = `{"spec": {"containers": [{"name": "main", "image": "example.com/other"}]}}`
 	w.await("the policy to take effect", func() bool { return patch(operator, image) != nil })
+
+	// The policy must also hold for a pod that has no annotations before or after the patch.
+	const mark = `{"metadata": {"annotations": {"` + corev1.PodDeletionCost + `": "-1", "` + previousCost + `": "none"}}}`
+	const restore = `{"metadata": {"annotations": {"` + corev1.PodDeletionCost + `": null, "` + previousCost + `": null}}}`
+	for _, body := range []string{mark, restore} {
+		require.NoError(t, operator.Patch(t.Context(), pod.DeepCopy(), client.RawPatch(types.MergePatchType, []byte(body))))
+	}
+	require.Empty(t, w.pods()[pod.Name].Annotations)
+	require.ErrorContains(t, patch(operator, `{"metadata": {"annotations": {"new": "a"}}}`), "may change only a pod's deletion cost")
+
+	require.NoError(t, c.Client.Patch(t.Context(), pod, client.RawPatch(types.MergePatchType, []byte(`{"metadata": {"annotations": {"team": "a"}}}`))))
 	for _, body := range []string{
 		image,
 		`{"spec": {"activeDeadlineSeconds": 1}}`,
@@ -144,7 +155,7 @@ func (c *busyCluster) testAdmissionPolicy(t *testing.T) {
 		assert.ErrorContains(t, patch(operator, body), "may change only a pod's deletion cost", body)
 		assert.NoError(t, patch(c.Client, body), "others are not limited: %s", body)
 	}
-	assert.NoError(t, patch(operator, `{"metadata": {"annotations": {"`+corev1.PodDeletionCost+`": "-1", "`+previousCost+`": "none"}}}`))
+	assert.NoError(t, patch(operator, mark))
 }
 
 func (c *busyCluster) testStatefulSet(t *testing.T) {
