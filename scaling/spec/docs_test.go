@@ -10,25 +10,27 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 )
 
-// examples are the YAML blocks of a document.
+// examples are the objects in the YAML blocks of a page.
 func examples(t *testing.T, file string) []string {
 	t.Helper()
 	text, err := os.ReadFile(file)
 	require.NoError(t, err)
 	parts := strings.Split(string(text), "```yaml\n")[1:]
 	require.NotEmpty(t, parts)
-	for i := range parts {
-		var closed bool
-		parts[i], _, closed = strings.Cut(parts[i], "```")
+	var objects []string
+	for _, part := range parts {
+		block, _, closed := strings.Cut(part, "```")
 		require.True(t, closed)
+		objects = append(objects, strings.Split(block, "\n---\n")...)
 	}
-	return parts
+	return objects
 }
 
 // strictly decodes an object and refuses fields that its type does not have.
@@ -53,7 +55,8 @@ func TestTheExamplesInTheDocsAreValid(t *testing.T) {
 		"cpu": {Spec: v1alpha1.MetricProfileSpec{Endpoint: "main", Query: "vector(1)", Semantics: v1alpha1.SemanticsTotal}},
 	}
 	var scalers []*v1alpha1.AutoScaler
-	for _, file := range []string{"../../docs/tasks/metric-profiles.md", "../../docs/tasks/schedules.md", "../../docs/tasks/scale-to-zero.md"} {
+	for _, page := range []string{"metric-profiles", "schedules", "scale-to-zero", "busy-pods"} {
+		file := "../../docs/tasks/" + page + ".md"
 		for _, text := range examples(t, file) {
 			var kind metav1.TypeMeta
 			require.NoError(t, yaml.Unmarshal([]byte(text), &kind))
@@ -65,6 +68,8 @@ func TestTheExamplesInTheDocsAreValid(t *testing.T) {
 			case "AutoScaler":
 				meta, spec := strictly[v1alpha1.AutoScalerSpec](t, text)
 				scalers = append(scalers, &v1alpha1.AutoScaler{ObjectMeta: meta, Spec: spec})
+			case "Deployment":
+				strictly[appsv1.DeploymentSpec](t, text)
 			default:
 				t.Errorf("%s: an example of kind %q", file, kind.Kind)
 			}
@@ -81,6 +86,7 @@ func TestTheExamplesInTheDocsAreValid(t *testing.T) {
 			_, err := MetricQuery(a, i, profile)
 			assert.NoError(t, err, a.Name)
 			assert.Empty(t, CheckActivation(a, i, profile), a.Name)
+			assert.Empty(t, CheckBusy(a, i, profile), a.Name)
 		}
 	}
 }

@@ -23,7 +23,7 @@ import (
 
 // pages are those whose fenced blocks this package, test/operator and test/upgrade check.
 var pages = []string{
-	"autoscaler", "ci-dry-run", "disaster-recovery", "gitops", "handover-hpa", "handover-keda", "install",
+	"autoscaler", "busy-pods", "ci-dry-run", "disaster-recovery", "gitops", "handover-hpa", "handover-keda", "install",
 	"manual-takeover", "rbac", "rollout", "security", "troubleshooting", "tutorial", "upgrade",
 }
 
