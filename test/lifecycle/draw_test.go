@@ -61,8 +61,7 @@ func draw(seed uint64) *script {
 		s.events = append(s.events, d.spells(what)...)
 	}
 	if s.kind != opaqueKind && len(s.metrics) > 0 && d.chance(20) {
-		s.busyWait = oneOf(d, shortBusyWait, longBusyWait, longBusyWait, longBusyWait)
-		s.events = append(s.events, d.spells(longJobs)...)
+		d.addLongJobs(s)
 	}
 	if d.disturbed {
 		s.events = append(s.events, event{what: operatorKilled, at: 25 * time.Second, lasts: 5 * time.Second})
@@ -185,6 +184,16 @@ func (d dice) loads() []event {
 	return changes
 }
 
+// addLongJobs also makes the load begin high, and fall when the operator must know of the jobs.
+func (d dice) addLongJobs(s *script) {
+	s.busyWait = oneOf(d, shortBusyWait, longBusyWait, longBusyWait, longBusyWait)
+	high, low := oneOf[int32](d, 4, 5), oneOf[int32](d, 0, 1, 2)
+	fall := event{what: loadChanges, at: d.seconds(22, 36), load: load{low, low}}
+	s.load = load{high, high}
+	s.events = slices.DeleteFunc(s.events, func(e event) bool { return e.what == loadChanges && e.at < fall.at+2*window })
+	s.events = slices.Concat(s.events, []event{fall}, d.spells(longJobs))
+}
+
 // move returns a step, and perhaps the one with which people follow it up.
 type move func() []event
 
@@ -271,7 +280,7 @@ func (d dice) spells(what happening) []event {
 		e.pods = slots{0, lastSlot}
 	case longJobs:
 		// Kubernetes removes the newest pods first.
-		e.pods = oneOf(d, e.pods, slots{1, 1}, slots{2, 2}, slots{2, 3})
+		e.pods = oneOf(d, e.pods, slots{1, 1}, slots{2, 2}, slots{3, 3}, slots{2, 3})
 	}
 	if isPodFault && d.chance(60) || d.chance(10) {
 		return []event{e}
