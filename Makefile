@@ -30,7 +30,7 @@ ROUNDS ?= 1000
 SEED ?= 2026
 # Scripts of test-lifecycle, how many run side by side, and how many failed ones are reduced.
 SCRIPTS ?= 1000
-BATCH ?= 50
+BATCH ?= 84
 REDUCE ?= 3
 # The numbers of the events that test-lifecycle keeps of a script: 2,5. By default it keeps all.
 EVENTS ?=
@@ -211,8 +211,8 @@ test-all: ## Run test and test-rest.
 	@$(MAKE) test-rest
 
 .PHONY: test-rest
-test-rest: ## Run test-concurrent, test-integration, test-numbers and test-modules.
-	@$(MAKE) --jobs=1 test-concurrent test-integration test-numbers test-modules
+test-rest: ## Run test-concurrent, test-integration, test-lifecycle-batch, test-numbers and test-modules.
+	@$(MAKE) --jobs=1 test-concurrent test-integration test-lifecycle-batch test-numbers test-modules
 
 # Compiles what two targets need for themselves alone, and runs no test.
 .PHONY: compile-rest
@@ -282,7 +282,12 @@ test-race: ## Run thousands of races between two operators, with kills and fault
 test-lifecycle: ## Check that services get their pods after random deploys and faults. SCRIPTS=1000, SEED=2026, OPERATOR=commit, REPLICAS=2, APISERVER=path.
 	@LIFECYCLE_SCRIPTS=$(SCRIPTS) LIFECYCLE_SEED=$(SEED) LIFECYCLE_BATCH=$(BATCH) LIFECYCLE_REDUCE=$(REDUCE) LIFECYCLE_EVENTS=$(EVENTS) \
 		LIFECYCLE_OPERATOR=$(OPERATOR) LIFECYCLE_REPLICAS=$(REPLICAS) AUTOSCALE_OPERATOR_APISERVER='$(abspath $(APISERVER))' \
-		$(GO) test -tags=lifecycle -timeout=12h -count=1 -v ./test/lifecycle
+		$(GO_TEST) -tags=$(BUILD_TAGS),lifecycle -timeout=12h -count=1 -v ./test/lifecycle
+
+# With these seeds, the operator is also killed and its metrics are throttled.
+.PHONY: test-lifecycle-batch
+test-lifecycle-batch: ## Run one small batch of test-lifecycle.
+	@$(MAKE) test-lifecycle SEED=250 SCRIPTS=40 REDUCE=0
 
 .PHONY: test-node
 test-node: ## Run the tests of a real node (root; containerd, runc, containernetworking-plugins, iptables).
