@@ -124,7 +124,7 @@ func (e *evaluation) noteManualWake() {
 	last, known := s.held.lastSeen(t.uid)
 	wasIdle := known && last == 0
 	if wasIdle && t.replicas > 0 && !t.unset && (t.scaledByOthers() || t.unowned) {
-		s.suspend()
+		s.memory = s.memory.Stopped(e.now)
 		s.held.superseded()
 	}
 }

@@ -30,7 +30,7 @@ type metricInput struct {
 func (r *Reconciler) sample(ctx context.Context, e *evaluation) (bool, error) {
 	if e.stopped() {
 		r.unsubscribe(nameOf(e.autoScaler))
-		e.state.suspend()
+		e.state.memory = e.state.memory.Stopped(e.now)
 		e.detectContention()
 		return true, nil
 	}

@@ -107,18 +107,12 @@ func restoredState(a *v1alpha1.AutoScaler, now time.Time) *state {
 	s := &state{uid: a.UID, memory: spec.Memory(a, now), held: restarted(stored), contention: stored.Contention.DeepCopy()}
 	s.forecast = restoredForecast(stored.Forecast, now)
 	if stored.TargetReplicas != nil && *stored.TargetReplicas == 0 && !stored.Idle {
-		s.suspend()
+		s.memory = s.memory.Stopped(now)
 	}
 	if shadow := stored.Shadow; shadow != nil {
 		s.shadow = &count{target: shadow.TargetUID, replicas: shadow.Replicas, at: shadow.Time.Time}
 	}
 	return s
-}
-
-// suspend forgets the demand that was seen before the workload was scaled to 0, so that the count
-// it is resumed with stays for a full window.
-func (s *state) suspend() {
-	s.memory = scaling.Memory{Target: s.memory.Target, LastDown: s.memory.LastDown}
 }
 
 // scaled records a write that succeeded.

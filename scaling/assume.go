@@ -21,9 +21,16 @@ func (m *Metric) assumedNeed(s Sample, o *Observation, memory *Memory, w *Window
 	return needed
 }
 
-// lowestCount returns the lowest replica count of a period that ends now, by the recorded writes.
+func (m *Memory) noteCount(o *Observation) {
+	if o.AssumedStartup > 0 {
+		m.Counts = m.Counts.add(o.Now, o.AssumedStartup, o.Current, lower)
+	}
+}
+
+// lowestCount returns the lowest replica count of a period that ends now. The recorded writes also tell of
+// the time before a restart.
 func (m *Memory) lowestCount(current int32, now time.Time, period time.Duration) int32 {
-	lowest, count := current, current
+	lowest, count := min(current, m.Counts.Demands[0].Replicas), current
 	for i := len(m.Scales) - 1; i >= 0 && now.Sub(m.Scales[i].At) < period; i-- {
 		count -= m.Scales[i].Change
 		lowest = min(lowest, count)

@@ -42,6 +42,23 @@ func TestAssumedNeed(t *testing.T) {
 		assert.Equal(t, []int32{6, 10, 14, 18, 20, 20}, counts[:6])
 		assert.EqualValues(t, 20, counts[len(counts)-1])
 	})
+	for name, before := range map[string]int32{"takes the replicas that a person added as starting": 2, "and those of a workload that was stopped": 0} {
+		t.Run(name, func(t *testing.T) {
+			p := perReplica100(hpaTolerances)
+			p.MaxReplicas, p.Metrics[0].Semantics = 60, scaling.PerReplicaAverage
+			l := newLoop(p, before)
+			l.assumedStartup = startup
+			latency := func(value float64) scaling.Sample {
+				return scaling.Sample{Validity: scaling.Valid, Value: value, WithoutPods: true, Replicas: l.current, Ready: l.current}
+			}
+			l.at(0, latency(100))
+			l.current = 6
+			l.run(poll, startup-poll, latency(300))
+			assert.EqualValues(t, 6, l.current)
+			l.at(startup+poll, latency(300))
+			assert.EqualValues(t, 18, l.current)
+		})
+	}
 	t.Run("follows further growth while the pods start", func(t *testing.T) {
 		counts := play(hpaTolerances, time.Minute, func(at time.Duration) float64 { return min(600+at.Seconds()*20, 1200) })
 		assert.Equal(t, []int32{6, 9, 12, 12}, counts[:4])

@@ -14,9 +14,9 @@ func Decide(p *Policy, o *Observation, m Memory) (Decision, Memory) {
 	}
 	m = m.prepare(o.Now, o.Target, p)
 	if o.Current < 0 || o.Current == 0 && !o.Idle {
-		// The windows start again, so that the low load of this time does not shrink the resumed workload.
-		return Decision{Desired: o.Current, Replicas: o.Current, Rule: RuleTargetAtZero}, Memory{Target: m.Target, LastDown: m.LastDown}
+		return Decision{Desired: o.Current, Replicas: o.Current, Rule: RuleTargetAtZero}, m.Stopped(o.Now)
 	}
+	m.noteCount(o)
 	m.noteStarting(o)
 	if p.MinReplicas == 0 || o.Current == 0 {
 		d, next := p.awake(o, m)

@@ -35,6 +35,8 @@ type Memory struct {
 	WereBusy []string
 	// Scales are the writes that a Step may still count, oldest first.
 	Scales []Scale
+	// Counts has the lowest counts that were observed, whoever changed them. It is kept while ready pods are assumed.
+	Counts History
 	// Windows[i] belongs to Policy.Metrics[i].
 	Windows []Window
 	// Reactive is nil without a forecast.
@@ -72,6 +74,12 @@ func (m Memory) Scaled(at time.Time, from, to int32) Memory {
 	}
 	m.Scales = append(slices.Clip(m.Scales), Scale{At: at, Change: to - from})
 	return m
+}
+
+// Stopped returns the memory of a workload that was at 0 until a time. The windows start again, so that the low
+// load of that time does not shrink the resumed workload.
+func (m Memory) Stopped(until time.Time) Memory {
+	return Memory{Target: m.Target, LastDown: m.LastDown, Counts: History{Demands: []Demand{{At: until}}}}
 }
 
 // prepare returns the memory for a decision at now: without what is too old to count, and
