@@ -2,6 +2,8 @@ package controller
 
 import (
 	"github.com/prometheus/client_golang/prometheus"
+
+	"example.com/platform/autoscale-operator/scaling"
 )
 
 // instruments are the counters and histograms. Gauges are in collector.go.
@@ -24,7 +26,7 @@ func newInstruments() instruments {
 	histogram := func(name, help string, buckets ...float64) prometheus.Histogram {
 		return prometheus.NewHistogram(prometheus.HistogramOpts{Name: name, Help: help, Buckets: buckets})
 	}
-	return instruments{
+	i := instruments{
 		decisions: counter("autoscale_decisions_total",
 			"Decisions made, by direction: up, down or hold.", "direction"),
 		limited: counter("autoscale_decisions_limited_total",
@@ -52,6 +54,11 @@ func newInstruments() instruments {
 		takeover: histogram("autoscale_takeover_seconds",
 			"Time from becoming the leader to the first decision for each existing AutoScaler.", 0.5, 1, 2, 5, 10, 15, 30, 60, 120, 300),
 	}
+	// Removals are rare, and increase() misses the first one of a series that does not start at 0.
+	for _, cause := range []string{scaling.CauseWaitExpired, scaling.CauseMaxReplicasLowered, causeOrderNotFollowed} {
+		i.busyRemoved.WithLabelValues(cause)
+	}
+	return i
 }
 
 // collectors are all of them.

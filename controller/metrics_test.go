@@ -360,3 +360,10 @@ func TestAnAutoScalerThatWasDeletedAndCreatedAgainIsAnotherOne(t *testing.T) {
 	again.UID = "b"
 	assert.Equal(t, observation{}, f.states.get(again, noon).observation)
 }
+
+func TestBusyPodsRemoved(t *testing.T) {
+	t.Run("starts at 0, so that increase() sees the first removal", func(t *testing.T) {
+		want := map[string]float64{"/WaitExpired": 0, "/MaxReplicasLowered": 0, "/OrderNotFollowed": 0}
+		assert.Equal(t, want, tellingAt(t).series("autoscale_busy_pods_removed_total"))
+	})
+}
