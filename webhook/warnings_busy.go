@@ -13,6 +13,8 @@ const (
 		"to let idle pods go first, ask the platform's administrator to set config.markPods in the chart's values"
 	warnKindWithoutOrder = "spec.metrics: the operator cannot choose which pods a %s removes, so with a busyThreshold it shrinks only " +
 		"while all its pods are idle, or after maxBusyWaitSeconds"
+	warnAboveMaxWhileBusy = warnAboveMax + ", but busy pods can delay that by up to %d s (maxBusyWaitSeconds)"
+
 	warnBusyInPercent    = "spec.metrics[%d].busyThreshold: is %g%% of the request, so almost every pod counts as busy; write a percentage, such as 20"
 	warnBusyInCores      = "spec.metrics[%d].busyThreshold: is %g cores, so hardly any pod counts as busy; without a Utilization target, write an amount such as 200m"
 	warnBusyInBytes      = "spec.metrics[%d].busyThreshold: is %g bytes, so every pod counts as busy; without a Utilization target, write an amount such as 200Mi"

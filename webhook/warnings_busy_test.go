@@ -76,3 +76,23 @@ func TestBusyUnitWarnings(t *testing.T) {
 		})
 	}
 }
+
+func TestAboveMaxWarning(t *testing.T) {
+	const plain = `spec.maxReplicas: Deployment "web" has 5 replicas and will be scaled down to 2`
+	lowered := func() *builders.AutoScaler { return builders.MakeAutoScaler("ns", "web").Bounds(1, 2) }
+	for name, tc := range map[string]struct {
+		autoScaler *builders.AutoScaler
+		want       string
+	}{
+		"names the default wait":          {lowered().BusyByJobs(), plain + ", but busy pods can delay that by up to 7200 s (maxBusyWaitSeconds)"},
+		"names the wait that is set":      {lowered().BusyByJobs().MaxBusyWait(60), plain + ", but busy pods can delay that by up to 60 s (maxBusyWaitSeconds)"},
+		"has no wait if that is 0":        {lowered().BusyByJobs().MaxBusyWait(0), plain},
+		"has no wait without a threshold": {lowered(), plain},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := store(t, deployment(5))
+			assert.Equal(t, []string{tc.want}, validator(t, c, c).targetWarnings(t.Context(), tc.autoScaler.Obj()))
+			assert.Equal(t, tc.want != plain, IsAdvisory(tc.want))
+		})
+	}
+}

@@ -9,6 +9,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
@@ -123,9 +124,18 @@ func (v *AutoScalerValidator) countWarnings(ctx context.Context, a *v1alpha1.Aut
 	bounds, err := spec.ScheduleAt(a, now)
 	scalesDown := err == nil && bounds.Freeze == scaling.FreezeNone && !a.PausedAt(now)
 	if scalesDown && w.Replicas > bounds.MaxReplicas {
-		warnings = append(warnings, fmt.Sprintf(warnAboveMax, w.Key().Describe(), w.Replicas, bounds.MaxReplicas))
+		warnings = append(warnings, aboveMaxWarning(a, w, bounds.MaxReplicas))
 	}
 	return warnings
+}
+
+// aboveMaxWarning announces the scale-down to the maximum, and how long busy pods can delay it.
+func aboveMaxWarning(a *v1alpha1.AutoScaler, w *workload.Workload, maxReplicas int32) string {
+	wait := ptr.Deref(a.Spec.MaxBusyWaitSeconds, v1alpha1.DefaultMaxBusyWaitSeconds)
+	if a.SparesBusyPods() && wait > 0 {
+		return fmt.Sprintf(warnAboveMaxWhileBusy, w.Key().Describe(), w.Replicas, maxReplicas, wait)
+	}
+	return fmt.Sprintf(warnAboveMax, w.Key().Describe(), w.Replicas, maxReplicas)
 }
 
 // zeroWarnings warns about a workload at 0 unless that is idle, or will be.
