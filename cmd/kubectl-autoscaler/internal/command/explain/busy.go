@@ -23,6 +23,9 @@ func (v *View) printBusy(w io.Writer, now time.Time, c cli.Color) {
 	if b.Unmeasured > 0 {
 		text += fmt.Sprintf(" (%d for lack of a fresh sample)", b.Unmeasured)
 	}
+	if d := v.Decision; d != nil { // pods that become busy or idle can take minutes to reach the status
+		text += fmt.Sprintf(", as of %s ago", duration.HumanDuration(now.Sub(d.Time.Time)))
+	}
 	if len(b.Names) > 0 {
 		text += ": " + strings.Join(b.Names, ", ")
 	}

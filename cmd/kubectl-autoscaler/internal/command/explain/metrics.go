@@ -86,7 +86,7 @@ func (v *View) printMetrics(w io.Writer, now time.Time) {
 			}
 		}
 		if source.BusyThreshold != "" {
-			fmt.Fprintf(w, "  Busy      above %s\n", cli.Escape(source.BusyThreshold))
+			fmt.Fprintf(w, "  Threshold a pod is busy above %s\n", cli.Escape(source.BusyThreshold))
 		}
 		label := "Query"
 		for line := range strings.Lines(source.Query) {

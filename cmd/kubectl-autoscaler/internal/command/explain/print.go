@@ -119,11 +119,14 @@ func (v *View) printDecision(out io.Writer, now time.Time) {
 		fmt.Fprintf(w, "  %s\t%s\t%d\t%d\t%d\t%d\t%d\t%s\n", cli.Escape(m.Name), cli.Escape(sample), m.Raw, m.Tolerated, m.Bounded, m.Stabilized, m.Limited, cmp.Or(cli.Escape(m.Rule), "-"))
 	}
 	_ = w.Flush() // like the other writes to out
-	if d.Rule == scaling.RuleIdle {
+	switch d.Rule {
+	case scaling.RuleIdle:
 		fmt.Fprintln(out, "  result: 0, because the workload is idle")
-		return
+	case scaling.RuleWaitingForBusyPods:
+		fmt.Fprintf(out, "  result: %d, to spare busy pods%s\n", d.Result, cli.Escape(formatLimits(d)))
+	default:
+		fmt.Fprintf(out, "  result: the highest, %d%s\n", d.Result, cli.Escape(formatLimits(d)))
 	}
-	fmt.Fprintf(out, "  result: the highest, %d%s\n", d.Result, cli.Escape(formatLimits(d)))
 }
 
 // decisionSummary describes the last decision and whether it was applied.

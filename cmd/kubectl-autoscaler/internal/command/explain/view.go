@@ -246,6 +246,9 @@ func (v *View) addProjection(a *v1alpha1.AutoScaler, profiles []*v1alpha1.Metric
 	}
 	if v.dependsOnBusyPods(moves) {
 		v.NextUnknown = "the scale-down depends on when the busy pods finish"
+		if deadline := v.Busy.Deadline; deadline != nil {
+			v.NextUnknown += fmt.Sprintf("; it waits until %s at the latest", deadline.UTC().Format(time.RFC3339))
+		}
 		return
 	}
 	v.Next = append(v.Next, moves...)
