@@ -1214,8 +1214,9 @@ spec:
                       ? ''Pods'' : has(self.object) ? ''Object'' : has(self.external)
                       ? ''External'' : ''Prometheus'')'
                   - fieldPath: .targetPerReplica
-                    message: is required with metricProfileRef, and allowed only there;
-                      the other sources have their own target
+                    message: is required with metricProfileRef, unless the metric
+                      has a busyThreshold; leave it out for the other sources, which
+                      have their own target
                     rule: has(self.metricProfileRef) == has(self.targetPerReplica)
                       || has(self.metricProfileRef) && has(self.busyThreshold)
                   - fieldPath: .resource.target

@@ -1,6 +1,6 @@
 # FC-14
 # given: deployment, profile
-# expect: spec.metrics[0].targetPerReplica: Invalid value: is required with metricProfileRef, and allowed only there; the other sources have their own target
+# expect: spec.metrics[0].targetPerReplica: Invalid value: is required with metricProfileRef, unless the metric has a busyThreshold; leave it out for the other sources, which have their own target
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:
