@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"math"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/apimachinery/pkg/util/validation/field"
@@ -47,12 +48,23 @@ func (n rawNumber) check(text string) (err error) {
 		_, _, err = ParseStep(intstr.FromString(text))
 	case n.isShare():
 		_, err = ParseShare(text)
-	case n.name == "activationThreshold", n.name == "busyThreshold":
+	case n.name == "busyThreshold":
+		err = checkBusyThreshold(text)
+	case n.name == "activationThreshold":
 		_, err = ParseThreshold(text)
 	default:
 		_, err = ParsePositiveDecimal(text)
 	}
 	return err
+}
+
+// checkBusyThreshold has its own error for a percent sign, because a threshold can be a percentage.
+func checkBusyThreshold(text string) error {
+	number, isPercent := strings.CutSuffix(text, "%")
+	if _, err := ParseThreshold(number); err != nil || !isPercent {
+		return err
+	}
+	return fmt.Errorf("must not have a percent sign: with a Utilization target, write %s; otherwise use the metric's own unit, such as 200m for CPU", number)
 }
 
 // UnquotedFractions returns an error for each fraction that is written as a number in the JSON of an

@@ -37,6 +37,13 @@ func TestNumberHints(t *testing.T) {
 			"metrics": [{"targetPerReplica": "512MB"}, {"targetPerReplica": "512Mi"}, {"targetPerReplica": 5}, {"targetPerReplica": null}]}`))
 		assert.Equal(t, []string{"spec.metrics[0].targetPerReplica: " + errDecimal.Error(), "spec.behavior.scaleUpMaxStep: " + errStep.Error()}, hints)
 	})
+	t.Run("gives the number for a busy threshold with a percent sign", func(t *testing.T) {
+		hints := NumberHints([]byte(`{"metrics": [{"busyThreshold": "20%"}, {"busyThreshold": "x%"}, {"activationThreshold": "20%"}]}`))
+		require.Len(t, hints, 3)
+		assert.Contains(t, hints[0], "with a Utilization target, write 20;")
+		assert.Contains(t, hints[1], errThreshold.Error())
+		assert.Contains(t, hints[2], errThreshold.Error())
+	})
 }
 
 func TestAutoScalerUnmarshalJSON(t *testing.T) {

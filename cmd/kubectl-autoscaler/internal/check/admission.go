@@ -17,6 +17,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/decode"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/manifest"
 	"example.com/platform/autoscale-operator/webhook"
@@ -95,6 +96,8 @@ func (c *checker) admitAutoScaler(ctx context.Context, i *item) {
 	if !c.isConfigured() {
 		v.MetricsAPIs = v1alpha1.MetricsAPIs{Custom: true, External: true}
 		noteMetricsAPIs(i, &a)
+		v.MarkPods = true
+		noteMarkPods(i, &a, v.Kinds)
 	}
 	if c.lacksNamespace(i, &a) {
 		v.Rules = nil
@@ -122,6 +125,14 @@ func noteMetricsAPIs(i *item, a *v1alpha1.AutoScaler) {
 			i.addFinding(LevelNote, RuleAdmission, fmt.Sprintf("spec.metrics[%d]", n),
 				fmt.Sprintf("a metric of type %s needs config.%s in the chart's values; pass the values with --config to check this", source, key))
 		}
+	}
+}
+
+// noteMarkPods says what depends on config.markPods, if it is unknown whether the platform has set it.
+func noteMarkPods(i *item, a *v1alpha1.AutoScaler, kinds workload.Kinds) {
+	if kind, err := kinds.Of(a.Spec.TargetRef); err == nil && a.SparesBusyPods() && kind.HonorsDeletionCost() {
+		i.addFinding(LevelNote, RuleAdmission, "spec.metrics", "unless config.markPods is set in the chart's values, this workload shrinks only "+
+			"while all its pods are idle, or after maxBusyWaitSeconds; pass the values with --config to check this")
 	}
 }
 

@@ -386,6 +386,32 @@ func TestAllErrors(t *testing.T) {
 	})
 }
 
+func TestBusyThreshold(t *testing.T) {
+	const busy = webCPU + "  - {name: busy, resource: {name: cpu}, busyThreshold: 200m}\n"
+	for name, tc := range map[string]struct {
+		values string
+		notes  []string
+	}{
+		"may need marks if the configuration is unknown": {"", []string{"spec.metrics: unless config.markPods is set in the chart's values, this workload"}},
+		"needs marks if the configuration has none":      {"config: {markPods: false}\n", []string{"spec.metrics: with a busyThreshold, this workload shrinks only"}},
+		"needs nothing if the configuration has marks":   {"config: {markPods: true}\n", nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			enter(t, tree{"web.yaml": busy, "web-deployment.yaml": webDeployment, "values.txt": tc.values})
+			args := []string{"--warnings-as-errors"}
+			if tc.values != "" {
+				args = append(args, "--config", "values.txt")
+			}
+			outcome{cli.ExitOK, tc.notes}.check(t, args...)
+		})
+	}
+	t.Run("is to be written without a percent sign", func(t *testing.T) {
+		enter(t, tree{"web.yaml": webCPU + "  - {name: busy, resource: {name: cpu}, busyThreshold: 20%}\n"})
+		_, out, _ := run(t, "", "-f", ".", "--namespace", "shop")
+		assert.Contains(t, out, "with a Utilization target, write 20")
+	})
+}
+
 func TestSARIF(t *testing.T) {
 	uriOf := func(args ...string) string {
 		t.Setenv("KUBECONFIG", filepath.Join(t.TempDir(), "none"))
