@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/scaling"
 	"example.com/platform/autoscale-operator/scaling/spec"
 )
 
@@ -207,6 +208,8 @@ func followsLoad(was, now *metav1.Condition) bool {
 		return false
 	case now.Reason == v1alpha1.ReasonHeldByAnother || now.Reason == v1alpha1.ReasonWaitingForRelease:
 		return *was == *now // the message names the holder
+	case now.Reason == scaling.RuleSomeMetricsInvalid && was.Reason != now.Reason:
+		return false // unlike the limit before it, this one does not end by itself
 	case now.Type == v1alpha1.ConditionScalingEffective && now.Status == metav1.ConditionTrue:
 		return true // the end of a problem can wait, so that one that comes and goes causes few writes
 	}

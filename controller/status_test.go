@@ -47,6 +47,9 @@ func TestAStatusIsWrittenWhenItSaysSomethingNew(t *testing.T) {
 			s.RecommendedReplicas, s.DesiredReplicas, s.ReadyReplicas = number(8), number(8), number(7)
 			s.Conditions[0] = metav1.Condition{Type: v1alpha1.ConditionScalingLimited, Status: "True", Reason: scaling.RuleAtMaxReplicas}
 		}, false},
+		"a failed metric that begins to hold the count": {time.Second, func(s *v1alpha1.AutoScalerStatus) {
+			s.Conditions[0] = metav1.Condition{Type: v1alpha1.ConditionScalingLimited, Status: "True", Reason: scaling.RuleSomeMetricsInvalid}
+		}, true},
 		"another load, long after a write": {5 * time.Minute, func(s *v1alpha1.AutoScalerStatus) {
 			s.RecommendedReplicas = number(8)
 		}, true},

@@ -57,6 +57,9 @@ func (d *Decision) combine(p *Policy, o *Observation, m *Memory) {
 func (d *Decision) holdInDoubt(p *Policy, current int32) {
 	switch {
 	case !d.Degraded():
+	case d.Replicas == current && d.Rule == RuleScaleDownStabilized:
+		// The end of the window would change nothing.
+		d.hold(p, current, RuleSomeMetricsInvalid)
 	case d.Replicas >= current:
 		d.Desired = max(d.Desired, current)
 	case d.Usable():

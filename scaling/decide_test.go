@@ -105,6 +105,11 @@ func TestSeveralMetrics(t *testing.T) {
 
 func TestTheRuleIsThatOfTheMetricThatDecides(t *testing.T) {
 	window := scaling.Behavior{DownStabilization: 5 * time.Minute}
+	t.Run("a failure, which outlasts the window of another metric", func(t *testing.T) {
+		d, _ := scaling.Decide(perReplica100(window, window), observe(start, 8, valid(200), failed), scaling.Memory{})
+		assert.Equal(t, int32(8), d.Replicas)
+		assert.Equal(t, scaling.RuleSomeMetricsInvalid, d.Rule)
+	})
 	t.Run("the highest demand, cut by its step, and another at the result", func(t *testing.T) {
 		d, _ := scaling.Decide(perReplica100(scaling.Behavior{}, up(replicas(1))),
 			observe(start, 5, valid(600), valid(900)), scaling.Memory{})
