@@ -94,6 +94,10 @@ func (v *View) printOwner(w io.Writer, c cli.Color) {
 
 func (v *View) printDecision(out io.Writer, now time.Time) {
 	d := v.Decision
+	if d == nil && v.Stopped {
+		fmt.Fprintln(out, "\nNo decisions are made while the workload is stopped.")
+		return
+	}
 	if d == nil {
 		fmt.Fprintln(out, "\nNothing has been decided yet.")
 		return

@@ -41,6 +41,8 @@ type View struct {
 	Idle      bool     `json:"idle,omitempty"`
 	WakesWhen []string `json:"wakesWhen,omitempty"`
 	Stopped   bool     `json:"stopped,omitempty"`
+	// AwakeBecause is set if an active metric keeps the last replicas. At least one of its entries is true.
+	AwakeBecause []string `json:"awakeBecause,omitempty"`
 	// Sources has an entry for each metric of the spec.
 	Sources []Source `json:"sources,omitempty"`
 	// Decision is the last decision in the status.
@@ -223,7 +225,9 @@ func (g *gatherer) addBinding(ctx context.Context, v *View, a *v1alpha1.AutoScal
 // addProjection sets v.Next or v.NextUnknown. unreadable is why a profile is missing, if one is.
 func (v *View) addProjection(a *v1alpha1.AutoScaler, profiles []*v1alpha1.MetricProfile, unreadable string, now time.Time) {
 	if a.Status.LastDecision == nil {
-		v.NextUnknown = "nothing has been decided yet"
+		if !v.Stopped {
+			v.NextUnknown = "nothing has been decided yet"
+		}
 		return
 	}
 	if unreadable != "" {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"slices"
 	"strings"
 	"time"
 
@@ -16,9 +17,11 @@ import (
 	"example.com/platform/autoscale-operator/scaling/spec"
 )
 
-// addZero tells an idle workload from a stopped one. It trusts the status only while the count is still 0.
+// addZero tells an idle workload from a stopped one, and says what keeps a running one awake. It trusts a status
+// of idle or stopped only while the count is still 0.
 func (v *View) addZero(a *v1alpha1.AutoScaler, profiles []*v1alpha1.MetricProfile, now time.Time) {
 	if v.Workload != nil && v.Workload.Replicas != nil && *v.Workload.Replicas > 0 {
+		v.AwakeBecause = awakeCauses(a, profiles, now)
 		return
 	}
 	v.Idle = a.Status.Idle
@@ -50,6 +53,32 @@ func wakeConditions(a *v1alpha1.AutoScaler, profiles []*v1alpha1.MetricProfile, 
 	return all
 }
 
+// awakeCauses names the metrics that may keep the last replicas, of which at least one is active. The status does not
+// record activity, but any other cause for keeping these replicas has a rule of its own.
+func awakeCauses(a *v1alpha1.AutoScaler, profiles []*v1alpha1.MetricProfile, now time.Time) []string {
+	trace := a.Status.LastDecision
+	if trace == nil || trace.MinReplicas > 0 || trace.Rule != "" && trace.Rule != scaling.RuleAtMinActiveReplicas {
+		return nil
+	}
+	policy, _, err := spec.Policy(a, profiles, now)
+	if err != nil {
+		return nil // the conditions report an invalid spec
+	}
+	lastReplicas := min(max(1, policy.ScaleToZero.MinActiveReplicas), trace.MaxReplicas)
+	if trace.Result != lastReplicas {
+		return nil
+	}
+	var causes []string
+	for i := range policy.Metrics {
+		m := &policy.Metrics[i]
+		hasLoad := slices.ContainsFunc(trace.Metrics, func(t v1alpha1.MetricTrace) bool { return t.Name == m.Name && t.Raw > 0 })
+		if m.Activation != nil && hasLoad {
+			causes = append(causes, fmt.Sprintf("metric %s is above its activationThreshold of %s", m.Name, human.Exact(m.Activation.Threshold)))
+		}
+	}
+	return causes
+}
+
 // guardEffect describes what a closed guard does.
 func (v *View) guardEffect() string {
 	if v.Idle {
@@ -67,6 +96,8 @@ func (v *View) printZero(w io.Writer, c cli.Color) {
 		return
 	case v.Idle:
 		fmt.Fprintln(w, "State       idle: no work has been seen, so it has no replicas")
+	case len(v.AwakeBecause) > 0:
+		fmt.Fprintf(w, "State       awake: %s\n", cli.Escape(strings.Join(v.AwakeBecause, ", or ")))
 	}
 	label := "Wakes when"
 	for _, condition := range v.WakesWhen {

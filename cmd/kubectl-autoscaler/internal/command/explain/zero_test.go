@@ -83,6 +83,62 @@ func TestZeroState(t *testing.T) {
 	})
 }
 
+// explained returns the whole output of explain for a workload with the given count.
+func explained(t *testing.T, p *past, replicas int32) string {
+	t.Helper()
+	v := &View{Workload: &Workload{Replicas: &replicas}, Decision: p.autoscaler.Status.LastDecision}
+	v.addZero(p.autoscaler, p.profiles, p.now)
+	v.addProjection(p.autoscaler, p.profiles, "", p.now)
+	var out bytes.Buffer
+	v.print(&out, p.now, cli.Color{})
+	return out.String()
+}
+
+func TestAwakeState(t *testing.T) {
+	for name, tc := range map[string]struct {
+		minReplicas int32
+		threshold   string
+		load        float64
+		want        string
+	}{
+		"names the metric that is above a threshold of 0": {threshold: "0", load: 0.4, want: "metric total is above its activationThreshold of 0"},
+		"names a higher threshold":                        {threshold: "10", load: 11, want: "metric total is above its activationThreshold of 10"},
+		"is silent during the cooldown":                   {threshold: "10", load: 5},
+		"is silent if the metric has failed":              {threshold: "0", load: -1},
+		"is silent if the minimum keeps the replica":      {minReplicas: 1, threshold: "0", load: 0.4},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := newPast(t, func(a *v1alpha1.AutoScaler) {
+				a.Spec.MinReplicas, a.Spec.Metrics[0].ActivationThreshold = tc.minReplicas, tc.threshold
+			})
+			p.looks(50, 30*time.Minute)
+			p.looks(tc.load, time.Minute)
+			require.EqualValues(t, 1, p.current)
+
+			out := explained(t, p, p.current)
+
+			if tc.want == "" {
+				assert.NotContains(t, out, "awake")
+			} else {
+				assert.Contains(t, out, "State       awake: "+tc.want+"\n")
+			}
+		})
+	}
+}
+
+func TestStoppedState(t *testing.T) {
+	t.Run("gives the stop as the reason why there is no decision", func(t *testing.T) {
+		p := newWorker(t)
+		p.autoscaler.Status = v1alpha1.AutoScalerStatus{Conditions: []metav1.Condition{{Type: v1alpha1.ConditionTargetAvailable, Reason: v1alpha1.ReasonTargetAtZero}}}
+
+		out := explained(t, p, 0)
+
+		assert.Contains(t, out, "No decisions are made while the workload is stopped.")
+		assert.Contains(t, out, "Next        nothing, until someone scales it up")
+		assert.NotContains(t, out, "decided yet")
+	})
+}
+
 func TestProjectionWithPods(t *testing.T) {
 	coolingDown := func(t *testing.T, rule string) *past {
 		t.Helper()
