@@ -298,6 +298,11 @@ func TestReport(t *testing.T) {
 		}
 		assert.NotContains(t, advice, "patch")
 	})
+	t.Run("checks the metrics before the dry run ends", func(t *testing.T) {
+		_, _, advice := drafted(t, hpaHead)
+		dryRun, _, _ := strings.Cut(advice, "Set dryRun: false")
+		assert.Contains(t, dryRun, "kubectl -n production wait autoscaler/web --for=condition=MetricsAvailable")
+	})
 	t.Run("escapes control characters", func(t *testing.T) {
 		for _, manifest := range []string{
 			strings.ReplaceAll(metric(`{type: AverageValue, value: 1}`), "name: q", `name: "q\e[2J\nerror: x"`),

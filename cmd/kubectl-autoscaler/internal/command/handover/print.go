@@ -98,7 +98,9 @@ func writeSteps(w io.Writer, namespace, name, binding, old string) {
      To try it on recorded load first:
        kubectl autoscaler replay -f draft.yaml --load load.json --compare hpa
 
-  2. Set dryRun: false in the manifest and apply it again. The AutoScaler then waits for its turn.
+  2. Do not continue until the metrics are valid. Without them, the AutoScaler only holds the count.
+       %[1]s wait autoscaler/%[2]s --for=condition=MetricsAvailable --timeout=60s
+     Set dryRun: false in the manifest and apply it again. The AutoScaler then waits for its turn.
 
   3. Remove the old autoscaler from your manifests and delete it. The AutoScaler takes over.
      The dry run could not show what depends on that object: an adapter may stop collecting a metric
