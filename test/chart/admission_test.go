@@ -116,6 +116,17 @@ func guard(t *testing.T, objects []*unstructured.Unstructured) (actions map[stri
 	return actions, mutating
 }
 
+func TestGuardMessages(t *testing.T) {
+	t.Run("advises removing a rejected HPA before giving up the AutoScaler", func(t *testing.T) {
+		policies := ofKind[admissionv1.ValidatingAdmissionPolicy](t, render(t), "ValidatingAdmissionPolicy")
+		i := slices.IndexFunc(policies, func(p *admissionv1.ValidatingAdmissionPolicy) bool {
+			return strings.HasSuffix(p.Name, "-guard-horizontalpodautoscalers")
+		})
+		require.NotEqual(t, -1, i)
+		assert.Regexp(t, "remove this HPA from what you apply.*delete that AutoScaler", policies[i].Spec.Validations[0].MessageExpression)
+	})
+}
+
 func TestModesOfTheGuard(t *testing.T) {
 	const warn, deny, audit = admissionv1.Warn, admissionv1.Deny, admissionv1.Audit
 	type actions = []admissionv1.ValidationAction

@@ -73,7 +73,8 @@ spec:
     reason: Forbidden
     messageExpression: >-
       "spec.scaleTargetRef: AutoScaler " + variables.holder + " holds the replica count of " + variables.workload +
-      ". Two autoscalers of one workload would work against each other. To hand it over, delete that AutoScaler, or " +
+      ". Two autoscalers of one workload would work against each other. To keep the AutoScaler, remove this HPA from what you apply. " +
+      "To hand the workload over, delete that AutoScaler, or " +
       variables.wayOut
 ---
 {{ include "autoscale-operator.guard.binding" (dict "name" (printf "%s-horizontalpodautoscalers" $guard) "mode" $horizontalPodAutoscalers "root" $) }}

@@ -1759,7 +1759,8 @@ spec:
       + "/", 2).size() == 2
     messageExpression: '"spec.scaleTargetRef: AutoScaler " + variables.holder + "
       holds the replica count of " + variables.workload + ". Two autoscalers of one
-      workload would work against each other. To hand it over, delete that AutoScaler,
+      workload would work against each other. To keep the AutoScaler, remove this
+      HPA from what you apply. " + "To hand the workload over, delete that AutoScaler,
       or " + variables.wayOut'
     reason: Forbidden
   variables:
