@@ -45,6 +45,9 @@ const (
 	// minKillInterval leaves time for a killed leader's lease (25 s) to expire, for its writes to end
 	// (30 s), and for the next leader to make progress.
 	minKillInterval = 70 * time.Second
+	// Beyond the first kills, there is at most one per roundsPerKill. Otherwise a long run would be without a
+	// working leader four fifths of the time, and take hours.
+	firstKills, roundsPerKill = 6, 100
 )
 
 // testEnv is one control plane with two operators, each behind a proxy.
@@ -61,6 +64,7 @@ type testEnv struct {
 	// mu guards the kill and restart state.
 	mu       sync.Mutex
 	killed   time.Time
+	rounds   int
 	stopping bool
 	watchers sync.WaitGroup
 
@@ -210,11 +214,20 @@ func (w *testEnv) recordExit(o *operator) bool {
 	return !w.stopping
 }
 
-// kill kills an operator, unless either one is not ready or the last kill was within minKillInterval.
+func (w *testEnv) countRound() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.rounds++
+}
+
+// kill kills an operator, unless either one is not ready or the last kill was too recent.
 func (w *testEnv) kill(o *operator) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.stopping || !o.ready || !w.operators[1-o.index].ready || time.Since(w.killed) < minKillInterval {
+		return false
+	}
+	if w.operators[0].kills+w.operators[1].kills >= firstKills+w.rounds/roundsPerKill {
 		return false
 	}
 	victim, err := os.FindProcess(o.process.PID())

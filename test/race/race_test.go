@@ -134,6 +134,7 @@ func (r *run) round(parent context.Context, scenario, number int, namespace stri
 		kind:   workloadKinds[number%len(workloadKinds)],
 		random: r.random(s.name, number), stored: map[*candidate]types.NamespacedName{},
 	}
+	r.countRound()
 	began := time.Now()
 	err := s.run(o)
 	if err == nil {
