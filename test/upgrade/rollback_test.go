@@ -43,6 +43,7 @@ func (p *platform) storeNewFields() {
 const (
 	singleEvent  = "single-event"
 	manifestZero = "manifest-zero"
+	busyPods     = "busy-pods"
 )
 
 func (p *platform) storeSingleEvent() {
@@ -57,6 +58,12 @@ func (p *platform) storeManifestZero() {
 	autoScaler.Spec.ScaleToZero.IgnoreManifestZero = true
 	p.create(autoScaler)
 	p.awaitReplicas(manifestZero, 0)
+}
+
+// storeBusyPods adds a metric without a target, on which a release would stop scaling.
+func (p *platform) storeBusyPods() {
+	p.create(p.workload(busyPods, 4).BusyByCPU("200m").MaxBusyWait(60).Obj())
+	p.awaitReplicas(busyPods, 4)
 }
 
 // requireScaling checks that a workload follows a rising load.

@@ -95,7 +95,7 @@ func (s scenario) install(t *testing.T, temporary ...string) *trial {
 	if s.hasProfiles() {
 		p.storeCPUWorkload()
 	}
-	return &trial{platform: p, temporary: append(temporary, "upgraded", "rolled-back", singleEvent, manifestZero)}
+	return &trial{platform: p, temporary: append(temporary, "upgraded", "rolled-back", singleEvent, manifestZero, busyPods)}
 }
 
 func (s scenario) hasProfiles() bool { return slices.Contains(s.flags, laterValues) }
@@ -182,6 +182,7 @@ func (s scenario) runWithIdleWorkloads(t *testing.T) {
 	p.requireWakingAndSleeping()
 	p.storeSingleEvent()
 	p.storeManifestZero()
+	p.storeBusyPods()
 
 	p.prepareRollback(s.from)
 	p.helm("rollback")
@@ -189,6 +190,7 @@ func (s scenario) runWithIdleWorkloads(t *testing.T) {
 	assert.Equal(t, before, p.snapshot(), "after the rollback")
 	p.requireScaling(singleEvent)
 	p.requireScaling(manifestZero)
+	p.requireScaling(busyPods)
 	p.requireWakingAndSleeping()
 	assertNoDips()
 }
