@@ -10,9 +10,11 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	authorizationv1 "k8s.io/api/authorization/v1"
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -57,6 +59,17 @@ func (c *cluster) userWith(name string, permissions ...string) string {
 		ObjectMeta: role.ObjectMeta, RoleRef: rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: name},
 		Subjects: []rbacv1.Subject{{Kind: rbacv1.UserKind, APIGroup: rbacv1.GroupName, Name: name}},
 	})
+	// The authorizer learns of both objects from a watch.
+	first := role.Rules[0]
+	resource, subresource, _ := strings.Cut(first.Resources[0], "/")
+	require.EventuallyWithT(c, func(t *assert.CollectT) {
+		review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{
+			User:               name,
+			ResourceAttributes: &authorizationv1.ResourceAttributes{Verb: first.Verbs[0], Group: first.APIGroups[0], Resource: resource, Subresource: subresource},
+		}}
+		require.NoError(t, c.Client.Create(c.Context(), review))
+		assert.True(t, review.Status.Allowed)
+	}, time.Minute, 20*time.Millisecond, "the permissions of %s take effect", name)
 	return name
 }
 
