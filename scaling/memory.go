@@ -35,7 +35,8 @@ type Memory struct {
 	WereBusy []string
 	// Scales are the writes that a Step may still count, oldest first.
 	Scales []Scale
-	// Counts has the lowest counts that were observed, whoever changed them. It is kept while ready pods are assumed.
+	// Counts has the lowest recent replica counts, including those set by others. It is updated only while
+	// Observation.AssumedStartup is set.
 	Counts History
 	// Windows[i] belongs to Policy.Metrics[i].
 	Windows []Window
