@@ -277,8 +277,8 @@ func (j judge) addsUnneededPods(c change, earlier []change) (enough int32, excee
 	if c.from == 0 && j.nothingWakes(j.during(j.loadKnownAfter()+maxAge, c.instant)) {
 		return 0, true
 	}
-	if j.kind == opaqueKind && c.wall.Sub(j.lastingChange(earlier).wall) >= opaqueWarmup-pollInterval {
-		return 0, false // The operator has to assume that the pods of the last change are running.
+	if j.kind == opaqueKind && c.wall.Sub(j.lastRiseTo(c.from, earlier).wall) >= opaqueWarmup-pollInterval {
+		return 0, false // The operator has to assume that pods of this age are running.
 	}
 	var demand, most int32
 	fewest := int32(math.MaxInt32)
@@ -295,16 +295,23 @@ func (j judge) addsUnneededPods(c change, earlier []change) (enough int32, excee
 	return enough, c.from > 0 && c.to > enough
 }
 
-// lastingChange returns the last of some changes, other than a person's that was undone within a poll interval.
-func (j judge) lastingChange(changes []change) change {
-	last := len(changes) - 1
-	for ; last >= 2; last -= 2 {
-		undone, undoing := changes[last-1], changes[last]
-		if _, byOperator := j.writes[undone.version]; byOperator || undoing.to != undone.from || undoing.wall.Sub(undone.wall) > pollInterval {
-			break
+// lastRiseTo returns the change since which there have been at least count replicas.
+func (j judge) lastRiseTo(count int32, changes []change) change {
+	for i := len(changes) - 1; i > 0; i-- {
+		switch {
+		case j.undoesAtOnce(changes[i-1], changes[i]):
+			i--
+		case changes[i].from < count:
+			return changes[i]
 		}
 	}
-	return changes[last]
+	return changes[0]
+}
+
+// undoesAtOnce reports whether a person's change was undone within a poll interval.
+func (j judge) undoesAtOnce(undone, undoing change) bool {
+	_, byOperator := j.writes[undone.version]
+	return !byOperator && undoing.to == undone.from && undoing.wall.Sub(undone.wall) <= pollInterval
 }
 
 // nothingWakes reports whether an idle workload was left in peace, with an operator that could see that.

@@ -149,7 +149,15 @@ func TestJudge(t *testing.T) {
 		{"rejects a scale-up beyond the load", newStory(4, busy).operatorScales(8).review(), ruleNoExcess},
 		{"accepts that where no pod can be seen", opaque().operatorScales(6).review(), ""},
 		{"accepts that after a count was restored", opaque().with(func(s *story) { s.set(1) }).operatorScales(4).operatorScales(6).review(), ""},
+		{
+			"accepts that after a scale-down, which starts no pod",
+			opaque().with(func(s *story) { s.set(3) }).pass(2 * pollInterval).operatorScales(8).review(), "",
+		},
 		{"rejects a scale-up that compounds", opaque().operatorScales(6).pass(pollInterval).operatorScales(8).review(), ruleNoExcess},
+		{
+			"rejects that after a scale-down that left new pods",
+			opaque().operatorScales(6).with(func(s *story) { s.set(5) }).pass(2 * pollInterval).operatorScales(8).review(), ruleNoExcess,
+		},
 		{"rejects a wake without a cause", asleep().operatorScales(1).review(), ruleNoExcess},
 		{"accepts that after a stall", asleep().with(stall).pass(sampleInterval).operatorScales(1).review(), ""},
 		{
