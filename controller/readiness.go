@@ -28,8 +28,11 @@ func (e *evaluation) observation(current int32) scaling.Observation {
 // workload's status is enough unless it lacks a ready count, or it matters which pods are ready.
 func (r *Reconciler) findReadiness(ctx context.Context, e *evaluation) (watchesPods bool) {
 	w := e.target.object
+	if e.target.replicas == 0 {
+		return false
+	}
 	e.readiness.starting = w.IsStarting()
-	if e.target.replicas == 0 || w.HasReady && !w.HasOrdinals() {
+	if w.HasReady && !w.HasOrdinals() {
 		return false
 	}
 	pods, problem := r.findPods(ctx, e, scaling.PodRequest{})
@@ -55,7 +58,7 @@ func (e *evaluation) countReadyPods(pods []scaling.Pod) {
 			e.target.ready++
 		}
 	}
-	e.readiness.starting = len(pods) > 0 && e.target.ready == 0
+	e.readiness.starting = e.target.ready == 0
 }
 
 // findUnreadyOrdinals includes the ordinals whose pod is missing. Without any pod there is none to keep.
@@ -78,7 +81,7 @@ func (e *evaluation) findUnreadyOrdinals(pods []scaling.Pod) {
 
 // assumeUnreadyOrdinals assumes the worst of pods that cannot be listed: the unready ones come first.
 func (e *evaluation) assumeUnreadyOrdinals() {
-	if hasPods := e.target.ready > 0 || e.readiness.starting; !hasPods {
+	if hasStatus := e.target.ready > 0 || e.readiness.starting; !hasStatus {
 		return
 	}
 	for ordinal := range min(e.target.replicas-e.target.ready, e.policy.MaxReplicas) {

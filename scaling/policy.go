@@ -210,7 +210,7 @@ type Observation struct {
 	// Idle says that a Current of 0 is the policy's own, so that the workload may be woken. Without it,
 	// a person has stopped the workload. It means nothing with another count.
 	Idle bool
-	// Starting says that the workload has pods, and that none of them is ready.
+	// Starting says that the workload should have pods, and that none is ready.
 	Starting bool
 	// AssumedStartup is set if nothing tells how many pods are ready. Replicas then count as ready this
 	// long after the write that added them.

@@ -15,6 +15,6 @@ func (w *Workload) WaitsForUnreadyPod() (pods int32, waits bool) {
 		return 0, false
 	}
 	policy, _, _ := unstructured.NestedString(obj.Object, podManagementPath...)
-	pods, _ = w.podCount()
+	pods, _ = countAt(obj, podCountPath...)
 	return pods, policy != string(appsv1.ParallelPodManagement) && pods != w.Replicas && w.Ready < pods
 }

@@ -20,8 +20,9 @@ var (
 		{Group: "argoproj.io", Kind: "Rollout"}: "rollouts-pod-template-hash",
 	}
 
-	ordinalsPath = []string{"spec", "ordinals"}
-	podCountPath = []string{"status", "replicas"}
+	ordinalsPath           = []string{"spec", "ordinals"}
+	podCountPath           = []string{"status", "replicas"}
+	observedGenerationPath = []string{"status", "observedGeneration"}
 )
 
 // IsForeign reports whether a pod with this controller and these labels is another workload's, and whether
@@ -39,24 +40,22 @@ func (w *Workload) IsForeign(kind schema.GroupKind, name string, labels map[stri
 	return kind == jobKind, false
 }
 
-// IsStarting reports whether the workload says that it has pods, of which none is ready. A custom resource
-// need not report how many it has.
+// IsStarting reports whether the workload's controller says that no pod is ready. It may not have created any yet.
 func (w *Workload) IsStarting() bool {
-	if !w.HasReady || w.Ready > 0 {
-		return false
-	}
-	pods, reported := w.podCount()
-	return pods > 0 || !reported && !w.Kind.isBuiltIn()
+	return w.HasReady && w.Ready == 0 && (!w.Kind.isBuiltIn() || w.hasStatus())
 }
 
-func (w *Workload) podCount() (pods int32, reported bool) {
+// hasStatus reports whether a controller has written the status of a built-in kind, which omits a ready count of 0.
+func (w *Workload) hasStatus() bool {
 	switch o := w.Object.(type) {
 	case *appsv1.Deployment:
-		return o.Status.Replicas, true
+		return o.Status.Replicas > 0 || o.Status.ObservedGeneration > 0
 	case *unstructured.Unstructured:
-		return countAt(o, podCountPath...)
+		pods, _ := countAt(o, podCountPath...)
+		generation, _ := countAt(o, observedGenerationPath...)
+		return pods > 0 || generation > 0
 	}
-	return 0, false
+	return false
 }
 
 // HasOrdinals reports whether a scale-down removes the pods with the highest ordinals, whatever their state.

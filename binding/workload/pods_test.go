@@ -77,11 +77,14 @@ func TestIsStarting(t *testing.T) {
 	}{
 		{"Deployment", "{replicas: 2}", true},
 		{"Deployment", "{replicas: 2, readyReplicas: 1}", false},
+		{"Deployment", "{observedGeneration: 3}", true},
 		{"Deployment", "{}", false},
 		{"StatefulSet", "{replicas: 1}", true},
+		{"StatefulSet", "{observedGeneration: 3, replicas: 0}", true},
+		{"StatefulSet", "{replicas: 0}", false},
 		{"StatefulSet", "{}", false},
 		{"Cache", "{readyReplicas: 0}", true},
-		{"Cache", "{replicas: 0, readyReplicas: 0}", false},
+		{"Cache", "{replicas: 0, readyReplicas: 0}", true},
 		{"Cache", "{replicas: 2}", false},
 	} {
 		t.Run("of a "+tc.kind+" with the status "+tc.status, func(t *testing.T) {

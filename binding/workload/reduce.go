@@ -60,7 +60,7 @@ func (w *Workload) reduceMetadata(onlyReplicas *metav1.FieldsV1) {
 func (w *Workload) reduceDeployment(d *appsv1.Deployment) {
 	status := appsv1.DeploymentStatus{ReadyReplicas: d.Status.ReadyReplicas}
 	if w.IsStarting() {
-		status.Replicas = d.Status.Replicas
+		status.Replicas, status.ObservedGeneration = d.Status.Replicas, d.Status.ObservedGeneration
 	}
 	if failure := w.failureCondition(); failure != nil {
 		status.Conditions = append(status.Conditions, *failure)
@@ -73,7 +73,7 @@ func (w *Workload) reduceUnstructured(obj *unstructured.Unstructured) error {
 	reduced.SetGroupVersionKind(obj.GroupVersionKind())
 	for _, path := range [][]string{
 		{"metadata"}, w.Kind.replicasPath(), {"spec", "selector"}, retentionPath, {"status", "readyReplicas"}, {"status", "conditions"},
-		ordinalsPath, podCountPath, podManagementPath,
+		ordinalsPath, podCountPath, observedGenerationPath, podManagementPath,
 	} {
 		if value, found, _ := unstructured.NestedFieldNoCopy(obj.Object, path...); found {
 			if err := unstructured.SetNestedField(reduced.Object, value, path...); err != nil {

@@ -50,7 +50,7 @@ func (h *podsHarness) countOf(kind workload.Kind) int32 {
 // reportPods sets the status of the workload "web", as its controller would.
 func (h *harness) reportPods(kind workload.Kind, pods, ready int32) {
 	h.Helper()
-	status := fmt.Appendf(nil, `{"status":{"replicas":%d,"readyReplicas":%d}}`, pods, ready)
+	status := fmt.Appendf(nil, `{"status":{"observedGeneration":1,"replicas":%d,"readyReplicas":%d}}`, pods, ready)
 	require.NoError(h, admin.Status().Patch(h.Context(), kinds.New(kind, h.namespace, "web", 0), client.RawPatch(types.MergePatchType, status)))
 }
 
@@ -182,19 +182,33 @@ func TestSleepWithPods(t *testing.T) {
 		h.reportPods(workload.Deployment, 2, 0)
 		h.requireIdle(h.pollFor(16 * time.Minute))
 	})
-	t.Run("waits for a whole cooldown after the first is Ready", func(t *testing.T) {
-		h := idleWorker(t)
+	for name, created := range map[string]int32{"waits for a whole cooldown after the first is Ready": 1, "also waits if that one is created late": 0} {
+		t.Run(name, func(t *testing.T) {
+			h := idleWorker(t)
+			h.metrics.Value(100)
+			h.next()
+			h.reportPods(workload.Deployment, created, 0)
+			h.metrics.Value(0)
+			h.pollFor(5 * time.Minute)
+			require.EqualValues(t, 1, h.replicas())
+			h.requireRule("PodsStarting")
+			h.reportPods(workload.Deployment, 1, 1)
+			h.pollFor(zeroCooldown)
+			require.EqualValues(t, 1, h.replicas())
+			h.next()
+			h.requireIdle(h.poll())
+		})
+	}
+	t.Run("waits for the first to be created in a kind without a ready count", func(t *testing.T) {
+		require.NoError(t, kinds.InstallCRDs(t.Context(), environment.Config))
+		h := newPodsHarness(t, withoutWebhooks)
+		settings := v1alpha1.ScaleToZero{CooldownSeconds: new(int32(zeroCooldown / time.Second))}
+		h.manageKind(kinds.Rollout, 1, h.scalerOfAnyKind(v1alpha1.SemanticsTotal).Activation("0").Bounds(0, 10).ScaleToZero(settings))
 		h.metrics.Value(100)
-		h.next()
-		h.reportPods(workload.Deployment, 1, 0)
+		h.poll()
 		h.metrics.Value(0)
 		h.pollFor(5 * time.Minute)
-		require.EqualValues(t, 1, h.replicas())
+		require.EqualValues(t, 1, h.countOf(kinds.Rollout))
 		h.requireRule("PodsStarting")
-		h.reportPods(workload.Deployment, 1, 1)
-		h.pollFor(zeroCooldown)
-		require.EqualValues(t, 1, h.replicas())
-		h.next()
-		h.requireIdle(h.poll())
 	})
 }

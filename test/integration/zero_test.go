@@ -13,6 +13,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/controller"
 	"example.com/platform/autoscale-operator/scaling"
 	"example.com/platform/autoscale-operator/test/builders"
@@ -382,6 +383,7 @@ func TestStartIdle(t *testing.T) {
 	})
 	t.Run("is simulated by a dry run, and applies when that ends", func(t *testing.T) {
 		h := leftByKEDA(t)
+		h.reportPods(workload.Deployment, 0, 0)
 		h.create(h.queueWorker("web", true).DryRun().Obj())
 		h.requireShadow(h.poll(), 0, 0)
 		h.metrics.Value(300)
