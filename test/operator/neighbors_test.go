@@ -44,9 +44,7 @@ func newNeighbor(t *testing.T, build func(*builders.AutoScaler) *builders.AutoSc
 	c := newCluster(t, sharedEnv)
 	n := &neighbor{cluster: c, tool: c.As(t, c.UserConfig(c.userWith("tool", "* *.*")))}
 	c.load(400)
-	d := builders.Deployment(c.namespace, "web", 3)
-	d.Spec.Paused = true // its pods would never start here, which delays going to 0
-	c.create(d, build(c.autoscaler("web").Window(0)).Obj())
+	c.create(builders.Deployment(c.namespace, "web", 3), build(c.autoscaler("web").Window(0)).Obj())
 	c.awaitReplicas("web", 4, "the AutoScaler scales")
 	n.awaitGuard()
 	return n
@@ -160,8 +158,17 @@ func TestOwnerOfTheCountField(t *testing.T) {
 		assert.False(t, isOurs(n))
 	})
 	t.Run("is not the operator at 0", func(t *testing.T) {
-		n := newNeighbor(t, toZero(v1alpha1.ScaleToZero{}))
+		// Pods never start here, so it may scale to zero only after the work is gone. Otherwise it would wait for one.
+		n := newNeighbor(t, asItIs)
 		n.load(0)
+		a := &v1alpha1.AutoScaler{}
+		require.NoError(t, n.get(a, "web"))
+		n.awaitReplicas("web", a.Spec.MinReplicas, "the work is gone")
+		require.True(t, isOurs(n))
+		before := a.DeepCopy()
+		a.Spec.MinReplicas, a.Spec.Metrics[0].ActivationThreshold = 0, "0"
+		a.Spec.ScaleToZero = &v1alpha1.ScaleToZero{CooldownSeconds: new(int32(0))}
+		require.NoError(t, n.tool.Patch(t.Context(), a, client.MergeFrom(before)))
 		n.awaitReplicas("web", 0, "the workload is idle")
 		assert.False(t, isOurs(n))
 	})
