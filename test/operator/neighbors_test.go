@@ -158,7 +158,7 @@ func TestOwnerOfTheCountField(t *testing.T) {
 		assert.False(t, isOurs(n))
 	})
 	t.Run("is not the operator at 0", func(t *testing.T) {
-		// Pods never start here, so it may scale to zero only after the work is gone. Otherwise it would wait for one.
+		// Scaling to zero is enabled after the work has ended. Otherwise the cooldown would wait for a pod, and none starts here.
 		n := newNeighbor(t, asItIs)
 		n.load(0)
 		a := &v1alpha1.AutoScaler{}
