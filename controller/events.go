@@ -20,9 +20,10 @@ const (
 
 // Reasons of events that are not those of a condition.
 const (
-	reasonScheduled = "Scheduled"
-	reasonResumed   = "Resumed"
-	reasonWoken     = "Woken"
+	reasonScheduled  = "Scheduled"
+	reasonResumed    = "Resumed"
+	reasonWoken      = "Woken"
+	reasonLeftAtZero = "LeftAtZero"
 
 	reasonBusyPodRemoved = "BusyPodRemoved"
 	reasonMarkingFailed  = "MarkingFailed"

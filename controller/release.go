@@ -90,8 +90,11 @@ func (r *Reconciler) leave(ctx context.Context, b *v1alpha1.ScaleBinding, a *v1a
 	if err != nil {
 		return 0, err
 	}
-	if successor != nil || marks.WakeReplicas == 0 {
+	switch {
+	case successor != nil:
 		return 0, r.Arbiter.Release(ctx, b, marks)
+	case marks.WakeReplicas == 0:
+		return 0, r.leaveAtZero(ctx, b, marks)
 	}
 	// The guard opens first, so that a deploy can start the workload if the wake keeps failing.
 	if b, err = r.Arbiter.SetZero(ctx, b, marks); err != nil {
@@ -108,6 +111,20 @@ func (r *Reconciler) leave(ctx context.Context, b *v1alpha1.ScaleBinding, a *v1a
 		return wait, nil // a write of 0 may yet arrive
 	}
 	return 0, r.Arbiter.Release(ctx, b, binding.Zero{})
+}
+
+// leaveAtZero frees the binding of an idle workload that is owed no wake. Nothing reports on that workload any more,
+// so it gets an event.
+func (r *Reconciler) leaveAtZero(ctx context.Context, b *v1alpha1.ScaleBinding, marks binding.Zero) error {
+	owner := b.Spec.OwnerRef.Name
+	if err := r.Arbiter.Release(ctx, b, marks); err != nil {
+		return err
+	}
+	if w, _ := workloadOfBinding(ctx, workloadsOr(r.Workloads, r.Kinds, r.Client), r.Kinds, b); w != nil && w.HasReplicas && w.Replicas == 0 {
+		r.Events.Eventf(w.Object, nil, corev1.EventTypeWarning, reasonLeftAtZero, actionScale,
+			"stays at 0, because AutoScaler %s was paused or given another target while it was idle; an HPA does not start it, but kubectl scale does", owner)
+	}
+	return nil
 }
 
 // isStopped reports whether a person has stopped a binding's workload, which its owner may not have seen.

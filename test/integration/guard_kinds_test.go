@@ -349,7 +349,7 @@ func testPreservedCounts(t *testing.T) {
 		g.mustDeploy("1", 3, flags...)
 		require.NoError(g, g.scale(g.as(env.OperatorUser), 0))
 		g.holdWith(g.entry("@idle"))
-		assert.Contains(g, g.mustDeploy("2", 3, flags...), g.holds()+": it stays idle at 0, and the rest was applied")
+		assert.Contains(g, g.mustDeploy("2", 3, flags...), g.holds()+": it stays idle at 0, and the rest was applied. If this deploy removes the AutoScaler")
 		require.Zero(g, g.count())
 		assert.Equal(g, int32(3), g.view().Suppressed())
 		assert.NotContains(g, g.mustDeploy("3", -1, flags...), "Warning")

@@ -108,8 +108,22 @@ ScaleGuard leaves out a holder whose name is the key. */ -}}
   expression: >-
     "pause it first: kubectl autoscaler pause " + variables.holder + " -n " + request.namespace +
     " (without the plugin: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com " +
-    variables.holder + " --type=merge -p '{\"spec\":{\"paused\":true,\"pausedUntil\":null}}'). If the operator is down, run: " +
-    "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com --all"
+    variables.holder + " --type=merge -p '{\"spec\":{\"paused\":true,\"pausedUntil\":null}}')" +
+    {{ include "autoscale-operator.guard.ifDown" . }}
+{{- end -}}
+
+{{- define "autoscale-operator.guard.ifDown" -}}
+". If the operator is down, run: kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com --all"
+{{- end -}}
+
+{{- /* How to make way for another replica manager. A pause would leave an idle workload at 0, where an HPA
+does not scale it. */ -}}
+{{- define "autoscale-operator.guard.howToHandOver" -}}
+"delete that AutoScaler, or " + ({{ include "autoscale-operator.guard.hasEntry" `"/" + variables.key + "@idle/"` }} ?
+"make it a dry run first, which wakes the idle workload, whereas a pause would leave it at 0: kubectl -n " + request.namespace +
+" patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge -p '{\"spec\":{\"dryRun\":true}}'" +
+{{ include "autoscale-operator.guard.ifDown" . }} :
+variables.wayOut)
 {{- end -}}
 
 {{- define "autoscale-operator.guard.binding" -}}

@@ -287,7 +287,10 @@ spec:
       ({{ .new }} == {{ .old }} ?
       ": it stays " + ({{ .old }} == 0 ? "" : "at ") + variables.stored + ", and the rest was applied" :
       ", which is " + variables.stored + " and would " + ({{ .new }} == -1 ? "be removed" : "become " + string({{ .new }}))) +
-      ". Leave {{ rest .path | join "." }} out of what you apply. To switch autoscaling off, delete the AutoScaler and apply again. " +
+      ({{ .new }} == 0 && {{ .old }} == 0 ?
+      ". If this deploy removes the AutoScaler, as a rollback can, the workload then starts with the count that you applied. " +
+      "Otherwise, leave {{ rest .path | join "." }} out of what you apply. " :
+      ". Leave {{ rest .path | join "." }} out of what you apply. To switch autoscaling off, delete the AutoScaler and apply again. ") +
       ({{ .old }} == 0 ?
       "To wake it by hand, run: kubectl -n " + request.namespace + " scale {{ .name }}/" + request.name + " --replicas=1" :
       {{ include "autoscale-operator.guard.hasEntry" .ignoresZero }} ?

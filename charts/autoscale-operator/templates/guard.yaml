@@ -74,8 +74,8 @@ spec:
     messageExpression: >-
       "spec.scaleTargetRef: AutoScaler " + variables.holder + " holds the replica count of " + variables.workload +
       ". Two autoscalers of one workload would work against each other. To keep the AutoScaler, remove this HPA from what you apply. " +
-      "To hand the workload over, delete that AutoScaler, or " +
-      variables.wayOut
+      "To hand the workload over, " +
+      {{- include "autoscale-operator.guard.howToHandOver" . | nindent 6 }}
 ---
 {{ include "autoscale-operator.guard.binding" (dict "name" (printf "%s-horizontalpodautoscalers" $guard) "mode" $horizontalPodAutoscalers "root" $) }}
 {{- include "autoscale-operator.guard.predecessor" (dict
@@ -136,8 +136,8 @@ spec:
       {{- if $replaces }}
       " replaces. That AutoScaler stops scaling the Deployment; point its spec.targetRef at the Rollout if you have not yet"
       {{- else }}
-      " targets. Two autoscalers of one workload would work against each other. To hand it over, delete that AutoScaler, or " +
-      variables.wayOut
+      " targets. Two autoscalers of one workload would work against each other. To hand it over, " +
+      {{- include "autoscale-operator.guard.howToHandOver" . | nindent 6 }}
       {{- end }}
 ---
 {{ include "autoscale-operator.guard.binding" (dict "name" $name "mode" $mode "root" $) }}

@@ -1023,8 +1023,8 @@ spec:
   - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
       " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
       + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
-      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
-      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}'')" + ". If the operator
+      is down, run: kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
       --all"'
     name: wayOut
 ---
@@ -1074,14 +1074,17 @@ spec:
       ? ": it stays " + (oldObject.?spec.?replicas.orValue(1) == 0 ? "" : "at ") +
       variables.stored + ", and the rest was applied" : ", which is " + variables.stored
       + " and would " + (object.?spec.?replicas.orValue(1) == -1 ? "be removed" :
-      "become " + string(object.?spec.?replicas.orValue(1)))) + ". Leave replicas
-      out of what you apply. To switch autoscaling off, delete the AutoScaler and
-      apply again. " + (oldObject.?spec.?replicas.orValue(1) == 0 ? "To wake it by
-      hand, run: kubectl -n " + request.namespace + " scale deployments.apps/" + request.name
-      + " --replicas=1" : params.spec.held.split("/" + request.name + "@ignoreZero/",
-      2).size() == 2 ? "To stop it, run: kubectl -n " + request.namespace + " scale
-      deployments.apps/" + request.name + " --replicas=0" + ". To scale by hand, pause
-      the AutoScaler first" : "To scale by hand, " + variables.wayOut)'
+      "become " + string(object.?spec.?replicas.orValue(1)))) + (object.?spec.?replicas.orValue(1)
+      == 0 && oldObject.?spec.?replicas.orValue(1) == 0 ? ". If this deploy removes
+      the AutoScaler, as a rollback can, the workload then starts with the count that
+      you applied. " + "Otherwise, leave replicas out of what you apply. " : ". Leave
+      replicas out of what you apply. To switch autoscaling off, delete the AutoScaler
+      and apply again. ") + (oldObject.?spec.?replicas.orValue(1) == 0 ? "To wake
+      it by hand, run: kubectl -n " + request.namespace + " scale deployments.apps/"
+      + request.name + " --replicas=1" : params.spec.held.split("/" + request.name
+      + "@ignoreZero/", 2).size() == 2 ? "To stop it, run: kubectl -n " + request.namespace
+      + " scale deployments.apps/" + request.name + " --replicas=0" + ". To scale
+      by hand, pause the AutoScaler first" : "To scale by hand, " + variables.wayOut)'
     reason: Forbidden
   variables:
   - expression: request.name
@@ -1098,8 +1101,8 @@ spec:
   - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
       " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
       + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
-      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
-      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}'')" + ". If the operator
+      is down, run: kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
       --all"'
     name: wayOut
   - expression: 'oldObject.?spec.?replicas.orValue(1) == 0 ? "idle at 0" : string(oldObject.?spec.?replicas.orValue(1))'
@@ -1161,8 +1164,13 @@ spec:
     messageExpression: '"spec.scaleTargetRef: AutoScaler " + variables.holder + "
       holds the replica count of " + variables.workload + ". Two autoscalers of one
       workload would work against each other. To keep the AutoScaler, remove this
-      HPA from what you apply. " + "To hand the workload over, delete that AutoScaler,
-      or " + variables.wayOut'
+      HPA from what you apply. " + "To hand the workload over, " + "delete that AutoScaler,
+      or " + (params.spec.held.split("/" + variables.key + "@idle/", 2).size() ==
+      2 ? "make it a dry run first, which wakes the idle workload, whereas a pause
+      would leave it at 0: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
+      " + variables.holder + " --type=merge -p ''{\"spec\":{\"dryRun\":true}}''" +
+      ". If the operator is down, run: kubectl -n " + request.namespace + " delete
+      scaleguards.autoscale.example.com --all" : variables.wayOut)'
     reason: Forbidden
   variables:
   - expression: '[object.spec.scaleTargetRef.?apiVersion.orValue("").contains("/")
@@ -1183,8 +1191,8 @@ spec:
   - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
       " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
       + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
-      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
-      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}'')" + ". If the operator
+      is down, run: kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
       --all"'
     name: wayOut
 ---
@@ -1249,8 +1257,8 @@ spec:
   - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
       " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
       + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
-      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
-      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}'')" + ". If the operator
+      is down, run: kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
       --all"'
     name: wayOut
 ---
@@ -1291,7 +1299,13 @@ spec:
     messageExpression: '"AutoScaler " + variables.holder + " holds the replica count
       of " + variables.workload + ", which this " + "ScaledObject" + " targets. Two
       autoscalers of one workload would work against each other. To hand it over,
-      delete that AutoScaler, or " + variables.wayOut'
+      " + "delete that AutoScaler, or " + (params.spec.held.split("/" + variables.key
+      + "@idle/", 2).size() == 2 ? "make it a dry run first, which wakes the idle
+      workload, whereas a pause would leave it at 0: kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
+      -p ''{\"spec\":{\"dryRun\":true}}''" + ". If the operator is down, run: kubectl
+      -n " + request.namespace + " delete scaleguards.autoscale.example.com --all"
+      : variables.wayOut)'
     reason: Forbidden
   variables:
   - expression: '([{"apiVersion": object.spec.scaleTargetRef.?apiVersion.orValue(""),
@@ -1332,8 +1346,8 @@ spec:
   - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
       " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
       + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
-      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
-      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}'')" + ". If the operator
+      is down, run: kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
       --all"'
     name: wayOut
 ---
@@ -1400,8 +1414,8 @@ spec:
   - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
       " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
       + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
-      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
-      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}'')" + ". If the operator
+      is down, run: kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
       --all"'
     name: wayOut
 ---
@@ -1442,7 +1456,13 @@ spec:
     messageExpression: '"AutoScaler " + variables.holder + " holds the replica count
       of " + variables.workload + ", which this " + "WatermarkPodAutoscaler" + " targets.
       Two autoscalers of one workload would work against each other. To hand it over,
-      delete that AutoScaler, or " + variables.wayOut'
+      " + "delete that AutoScaler, or " + (params.spec.held.split("/" + variables.key
+      + "@idle/", 2).size() == 2 ? "make it a dry run first, which wakes the idle
+      workload, whereas a pause would leave it at 0: kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
+      -p ''{\"spec\":{\"dryRun\":true}}''" + ". If the operator is down, run: kubectl
+      -n " + request.namespace + " delete scaleguards.autoscale.example.com --all"
+      : variables.wayOut)'
     reason: Forbidden
   variables:
   - expression: '(object.spec.?dryRun.orValue(false) ? [] : [{"apiVersion": object.spec.scaleTargetRef.?apiVersion.orValue(""),
@@ -1482,8 +1502,8 @@ spec:
   - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
       " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
       + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
-      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
-      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}'')" + ". If the operator
+      is down, run: kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
       --all"'
     name: wayOut
 ---
@@ -1549,8 +1569,8 @@ spec:
   - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
       " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
       + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
-      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
-      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}'')" + ". If the operator
+      is down, run: kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
       --all"'
     name: wayOut
 ---
@@ -1591,7 +1611,13 @@ spec:
     messageExpression: '"AutoScaler " + variables.holder + " holds the replica count
       of " + variables.workload + ", which this " + "DatadogPodAutoscaler" + " targets.
       Two autoscalers of one workload would work against each other. To hand it over,
-      delete that AutoScaler, or " + variables.wayOut'
+      " + "delete that AutoScaler, or " + (params.spec.held.split("/" + variables.key
+      + "@idle/", 2).size() == 2 ? "make it a dry run first, which wakes the idle
+      workload, whereas a pause would leave it at 0: kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
+      -p ''{\"spec\":{\"dryRun\":true}}''" + ". If the operator is down, run: kubectl
+      -n " + request.namespace + " delete scaleguards.autoscale.example.com --all"
+      : variables.wayOut)'
     reason: Forbidden
   variables:
   - expression: '(object.spec.?applyPolicy.?mode.orValue("") == "Preview" || object.spec.?applyPolicy.?scaleUp.?strategy.orValue("")
@@ -1634,8 +1660,8 @@ spec:
   - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
       " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
       + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
-      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
-      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}'')" + ". If the operator
+      is down, run: kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
       --all"'
     name: wayOut
 ---
@@ -1703,8 +1729,8 @@ spec:
   - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
       " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
       + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
-      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
-      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}'')" + ". If the operator
+      is down, run: kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
       --all"'
     name: wayOut
 ---
@@ -1786,8 +1812,8 @@ spec:
   - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
       " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
       + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
-      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
-      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}'')" + ". If the operator
+      is down, run: kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
       --all"'
     name: wayOut
 ---
@@ -1854,8 +1880,8 @@ spec:
   - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
       " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
       + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
-      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
-      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}'')" + ". If the operator
+      is down, run: kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
       --all"'
     name: wayOut
 ---

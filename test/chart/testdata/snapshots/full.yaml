@@ -1309,8 +1309,8 @@ spec:
   - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
       " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
       + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
-      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
-      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}'')" + ". If the operator
+      is down, run: kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
       --all"'
     name: wayOut
 ---
@@ -1366,14 +1366,17 @@ spec:
       ? ": it stays " + (oldObject.?spec.?replicas.orValue(1) == 0 ? "" : "at ") +
       variables.stored + ", and the rest was applied" : ", which is " + variables.stored
       + " and would " + (object.?spec.?replicas.orValue(1) == -1 ? "be removed" :
-      "become " + string(object.?spec.?replicas.orValue(1)))) + ". Leave replicas
-      out of what you apply. To switch autoscaling off, delete the AutoScaler and
-      apply again. " + (oldObject.?spec.?replicas.orValue(1) == 0 ? "To wake it by
-      hand, run: kubectl -n " + request.namespace + " scale deployments.apps/" + request.name
-      + " --replicas=1" : params.spec.held.split("/" + request.name + "@ignoreZero/",
-      2).size() == 2 ? "To stop it, run: kubectl -n " + request.namespace + " scale
-      deployments.apps/" + request.name + " --replicas=0" + ". To scale by hand, pause
-      the AutoScaler first" : "To scale by hand, " + variables.wayOut)'
+      "become " + string(object.?spec.?replicas.orValue(1)))) + (object.?spec.?replicas.orValue(1)
+      == 0 && oldObject.?spec.?replicas.orValue(1) == 0 ? ". If this deploy removes
+      the AutoScaler, as a rollback can, the workload then starts with the count that
+      you applied. " + "Otherwise, leave replicas out of what you apply. " : ". Leave
+      replicas out of what you apply. To switch autoscaling off, delete the AutoScaler
+      and apply again. ") + (oldObject.?spec.?replicas.orValue(1) == 0 ? "To wake
+      it by hand, run: kubectl -n " + request.namespace + " scale deployments.apps/"
+      + request.name + " --replicas=1" : params.spec.held.split("/" + request.name
+      + "@ignoreZero/", 2).size() == 2 ? "To stop it, run: kubectl -n " + request.namespace
+      + " scale deployments.apps/" + request.name + " --replicas=0" + ". To scale
+      by hand, pause the AutoScaler first" : "To scale by hand, " + variables.wayOut)'
     reason: Forbidden
   variables:
   - expression: request.name
@@ -1390,8 +1393,8 @@ spec:
   - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
       " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
       + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
-      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
-      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}'')" + ". If the operator
+      is down, run: kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
       --all"'
     name: wayOut
   - expression: 'oldObject.?spec.?replicas.orValue(1) == 0 ? "idle at 0" : string(oldObject.?spec.?replicas.orValue(1))'
@@ -1463,8 +1466,8 @@ spec:
   - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
       " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
       + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
-      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
-      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}'')" + ". If the operator
+      is down, run: kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
       --all"'
     name: wayOut
 ---
@@ -1533,8 +1536,8 @@ spec:
   - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
       " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
       + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
-      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
-      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}'')" + ". If the operator
+      is down, run: kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
       --all"'
     name: wayOut
 ---
@@ -1591,10 +1594,13 @@ spec:
       ? ": it stays " + (oldObject.?spec.?nodes.?size.orValue(-1) == 0 ? "" : "at
       ") + variables.stored + ", and the rest was applied" : ", which is " + variables.stored
       + " and would " + (object.?spec.?nodes.?size.orValue(-1) == -1 ? "be removed"
-      : "become " + string(object.?spec.?nodes.?size.orValue(-1)))) + ". Leave nodes.size
-      out of what you apply. To switch autoscaling off, delete the AutoScaler and
-      apply again. " + (oldObject.?spec.?nodes.?size.orValue(-1) == 0 ? "To wake it
-      by hand, run: kubectl -n " + request.namespace + " scale memcacheds.cache.example.com/"
+      : "become " + string(object.?spec.?nodes.?size.orValue(-1)))) + (object.?spec.?nodes.?size.orValue(-1)
+      == 0 && oldObject.?spec.?nodes.?size.orValue(-1) == 0 ? ". If this deploy removes
+      the AutoScaler, as a rollback can, the workload then starts with the count that
+      you applied. " + "Otherwise, leave nodes.size out of what you apply. " : ".
+      Leave nodes.size out of what you apply. To switch autoscaling off, delete the
+      AutoScaler and apply again. ") + (oldObject.?spec.?nodes.?size.orValue(-1) ==
+      0 ? "To wake it by hand, run: kubectl -n " + request.namespace + " scale memcacheds.cache.example.com/"
       + request.name + " --replicas=1" : params.spec.held.split("/Memcached.cache.example.com:"
       + request.name + "@ignoreZero/", 2).size() == 2 ? "To stop it, run: kubectl
       -n " + request.namespace + " scale memcacheds.cache.example.com/" + request.name
@@ -1616,8 +1622,8 @@ spec:
   - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
       " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
       + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
-      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
-      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}'')" + ". If the operator
+      is down, run: kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
       --all"'
     name: wayOut
   - expression: 'oldObject.?spec.?nodes.?size.orValue(-1) == 0 ? "idle at 0" : string(oldObject.?spec.?nodes.?size.orValue(-1))'
@@ -1689,8 +1695,8 @@ spec:
   - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
       " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
       + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
-      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
-      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}'')" + ". If the operator
+      is down, run: kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
       --all"'
     name: wayOut
 ---
@@ -1760,8 +1766,13 @@ spec:
     messageExpression: '"spec.scaleTargetRef: AutoScaler " + variables.holder + "
       holds the replica count of " + variables.workload + ". Two autoscalers of one
       workload would work against each other. To keep the AutoScaler, remove this
-      HPA from what you apply. " + "To hand the workload over, delete that AutoScaler,
-      or " + variables.wayOut'
+      HPA from what you apply. " + "To hand the workload over, " + "delete that AutoScaler,
+      or " + (params.spec.held.split("/" + variables.key + "@idle/", 2).size() ==
+      2 ? "make it a dry run first, which wakes the idle workload, whereas a pause
+      would leave it at 0: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
+      " + variables.holder + " --type=merge -p ''{\"spec\":{\"dryRun\":true}}''" +
+      ". If the operator is down, run: kubectl -n " + request.namespace + " delete
+      scaleguards.autoscale.example.com --all" : variables.wayOut)'
     reason: Forbidden
   variables:
   - expression: '[object.spec.scaleTargetRef.?apiVersion.orValue("").contains("/")
@@ -1782,8 +1793,8 @@ spec:
   - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
       " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
       + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
-      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
-      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}'')" + ". If the operator
+      is down, run: kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
       --all"'
     name: wayOut
 ---
@@ -1834,7 +1845,13 @@ spec:
     messageExpression: '"AutoScaler " + variables.holder + " holds the replica count
       of " + variables.workload + ", which this " + "NightlyScaler" + " targets. Two
       autoscalers of one workload would work against each other. To hand it over,
-      delete that AutoScaler, or " + variables.wayOut'
+      " + "delete that AutoScaler, or " + (params.spec.held.split("/" + variables.key
+      + "@idle/", 2).size() == 2 ? "make it a dry run first, which wakes the idle
+      workload, whereas a pause would leave it at 0: kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
+      -p ''{\"spec\":{\"dryRun\":true}}''" + ". If the operator is down, run: kubectl
+      -n " + request.namespace + " delete scaleguards.autoscale.example.com --all"
+      : variables.wayOut)'
     reason: Forbidden
   variables:
   - expression: '([{"apiVersion": "apps/v1", "kind": "Deployment", "name": string(object.spec.deployment)}])
@@ -1872,8 +1889,8 @@ spec:
   - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
       " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
       + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
-      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
-      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}'')" + ". If the operator
+      is down, run: kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
       --all"'
     name: wayOut
 ---
@@ -1948,8 +1965,8 @@ spec:
   - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
       " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
       + " patch autoscalers.autoscale.example.com " + variables.holder + " --type=merge
-      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}''). If the operator is
-      down, run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}'')" + ". If the operator
+      is down, run: kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
       --all"'
     name: wayOut
 ---

@@ -275,6 +275,8 @@ func targetNotes(t *target, e *Entry) []string {
 		notes = append(notes, "stopped: someone scaled it to 0")
 	case e.ReplicasUnknown:
 		notes = append(notes, t.noCount)
+	case e.Replicas == 0 && len(e.Managers) == 1 && e.Managers[0].Kind == binding.HPAKind && e.Managers[0].CreatedBy == "":
+		notes = append(notes, "at 0: an HPA does not start a workload that it has not scaled to 0 itself")
 	}
 	if t.controller != "" {
 		notes = append(notes, t.controller+" controls it and may set the count")

@@ -65,6 +65,16 @@ func aManager(kind, name, createdBy string) *binding.ManagerError {
 	return &binding.ManagerError{Namespace: "production", Target: "web", Kind: kind, Name: name, CreatedBy: createdBy}
 }
 
+func TestADeploymentAtZeroUnderAManager(t *testing.T) {
+	atZero := aDeployment()
+	atZero.replicas = 0
+	why := func(managers ...*binding.ManagerError) []string {
+		return newEntry(&facts{target: atZero, managers: managers}).Why
+	}
+	assert.Equal(t, []string{"at 0: an HPA does not start a workload that it has not scaled to 0 itself"}, why(aManager(binding.HPAKind, "web", "")))
+	assert.Empty(t, why(aManager("ScaledObject", "web", ""), aManager(binding.HPAKind, "keda-hpa-web", `ScaledObject "web"`)))
+}
+
 func TestTheStateOfADeployment(t *testing.T) {
 	contended := anAutoScaler("web", "a", func(a *v1alpha1.AutoScaler) {
 		a.Status.Contention = &v1alpha1.Contention{Manager: "argocd", From: 4, To: 1, Changes: 2, Time: metav1.NewTime(noon)}

@@ -24,8 +24,9 @@ import (
 const pauseLong = `Stop an AutoScaler from changing the replica count, and let others change it.
 
 The AutoScaler keeps its claim and continues to compute recommendations. An idle workload
-does not wake during a pause. The pause lasts until you resume, or for the time given with
---for. Pausing again replaces both the end time and the reason.`
+does not wake during a pause, even if the AutoScaler is deleted or an HPA takes over. The
+pause lasts until you resume, or for the time given with --for. Pausing again replaces both
+the end time and the reason.`
 
 const pauseExample = `  # Run 12 replicas for the next two hours
   kubectl autoscaler pause web --for 2h --replicas 12 --reason "INC-4711"
@@ -85,7 +86,8 @@ func (o *pauseOptions) run(c *cobra.Command, args []string, streams cli.Streams)
 	target := workload.KeyOf(a.Spec.TargetRef)
 	if !scales {
 		if a.Status.Idle {
-			fmt.Fprintf(streams.Err, "warning: %s is idle and does not wake during the pause; to run it, pause again with --replicas\n", target.Describe())
+			fmt.Fprintf(streams.Err, "warning: %s is idle and does not wake during the pause, and stays at 0 if the AutoScaler is deleted or an HPA takes over; "+
+				"to run it, pause again with --replicas\n", target.Describe())
 		}
 		return nil
 	}
