@@ -153,7 +153,9 @@ func (e *evaluation) worthWriting(next *v1alpha1.AutoScalerStatus) bool {
 	if before.LastDecision == nil || next.LastDecision == nil {
 		return !apiequality.Semantic.DeepEqual(before, next)
 	}
-	if !apiequality.Semantic.DeepEqual(before, e.withoutLoad(next)) {
+	// Work for an idle workload is news even if nothing can be written, as during a pause.
+	hasNewWork := before.LastDecision.Result == 0 && next.LastDecision.Result > 0
+	if hasNewWork || !apiequality.Semantic.DeepEqual(before, e.withoutLoad(next)) {
 		return true
 	}
 	if e.now.Sub(before.LastDecision.Time.Time) < spec.RefreshInterval {

@@ -3,6 +3,7 @@
 package integration
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -126,6 +127,26 @@ func TestLeavingAnIdleWorkload(t *testing.T) {
 		})
 	}
 
+	t.Run("says so if it leaves it at 0 after a pause", func(t *testing.T) {
+		h := idlePair(t)
+		h.setPaused(true)
+		h.remove("web")
+		events := h.events.take("LeftAtZero")
+		require.Len(t, events, 1)
+		assert.Contains(t, events[0], "AutoScaler web was paused")
+	})
+	t.Run("wakes it if a person follows the guard's advice for an HPA", func(t *testing.T) {
+		h := idlePair(t)
+		h.closeGuard()
+		err := h.as(deployer).Create(t.Context(), builders.HPA(h.namespace, "other", "web"))
+		require.Error(t, err)
+		_, advice, _ := strings.Cut(err.Error(), ": kubectl ")
+		command, _, _ := strings.Cut(advice, ". If the operator is down")
+		h.mustKubectl(strings.Fields(strings.ReplaceAll(command, "'", ""))...)
+		h.poll()
+		assert.Equal(t, int32(2), h.replicas())
+		assert.False(t, h.binding().Closed())
+	})
 	t.Run("wakes it to 1 if the binding was stored without a count", func(t *testing.T) {
 		h := idlePair(t)
 		require.NoError(t, admin.Patch(t.Context(), h.binding(), mergePatch(`{"spec":{"wakeReplicas":null}}`)))
@@ -359,6 +380,16 @@ func TestTheStatusOfAStoppedWorkloadHasNoLoad(t *testing.T) {
 	assert.Empty(t, s.Load)
 	assert.Nil(t, s.RecommendedReplicas)
 	assert.Nil(t, s.DesiredReplicas)
+}
+
+func TestTheStatusOfAPausedIdleWorkloadShowsWorkAtOnce(t *testing.T) {
+	h := idleWorker(t)
+	h.setPaused(true)
+	h.metrics.Value(50)
+	s := h.next().Status
+	require.Zero(t, h.replicas())
+	assert.Positive(t, *s.RecommendedReplicas)
+	assert.Positive(t, s.LastDecision.Result)
 }
 
 func TestAFirstSampleThatNeverArrives(t *testing.T) {
