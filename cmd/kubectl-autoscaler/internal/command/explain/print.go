@@ -175,7 +175,7 @@ func (v *View) printNext(w io.Writer, c cli.Color) {
 		fmt.Fprintln(w, "nothing, until someone scales it up")
 		return
 	case len(v.Next) == 0:
-		fmt.Fprintln(w, "nothing, unless the load changes")
+		fmt.Fprintln(w, "nothing"+v.proviso())
 		return
 	}
 	from, moves := v.startReplicas(), make([]string, len(v.Next))
@@ -183,11 +183,33 @@ func (v *View) printNext(w io.Writer, c cli.Color) {
 		moves[i] = direction(from, m.Replicas) + " to " + strconv.Itoa(int(m.Replicas)) + " " + formatDelay(m)
 		from = m.Replicas
 	}
-	text := strings.Join(moves, ", ") + ", unless the load changes"
+	text := strings.Join(moves, ", ") + v.proviso()
 	if v.BlockedReason != "" {
 		text = c.Yellow("nothing is written ("+cli.Escape(v.BlockedReason)+")") + "; it would go " + text
 	}
 	fmt.Fprintln(w, text)
+}
+
+// proviso says what the projection assumes. The load of a metric that has failed changes nothing.
+func (v *View) proviso() string {
+	var metrics []v1alpha1.MetricTrace
+	if v.Decision != nil {
+		metrics = v.Decision.Metrics
+	}
+	var failed []string
+	for i := range metrics {
+		if metrics[i].Validity == scaling.Invalid.String() {
+			failed = append(failed, cli.Escape(metrics[i].Name))
+		}
+	}
+	recovers := "metric " + strings.Join(failed, " or ") + " gets a valid sample"
+	switch len(failed) {
+	case 0:
+		return ", unless the load changes"
+	case len(metrics):
+		return ", unless " + recovers
+	}
+	return ", unless the load changes or " + recovers
 }
 
 // printAge qualifies the projection if the operator may have seen another load since it wrote the status.

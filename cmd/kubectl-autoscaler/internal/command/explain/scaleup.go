@@ -63,6 +63,8 @@ type Stage struct {
 	// Waiting is the number of pods that are still in the stage, and Reason is what one of them reports.
 	Waiting int    `json:"waitingPods,omitempty"`
 	Reason  string `json:"reason,omitempty"`
+	// Gated is set if a scheduling gate holds back one of the pods that are waiting.
+	Gated bool `json:"gated,omitempty"`
 }
 
 // lastScaleUp falls back on the last write, which is all that an older operator records.
@@ -110,6 +112,7 @@ func hasEnded(p corev1.Pod) bool {
 type timeline struct {
 	ends   []time.Time
 	reason string
+	gated  bool
 }
 
 // timelines returns those of the first pods that were created after a write, and of the pods that the
@@ -140,7 +143,7 @@ func timelineOf(p *corev1.Pod) (t timeline, known bool) {
 	t.ends = []time.Time{p.CreationTimestamp.Time}
 	scheduled, ready := conditionOf(p, corev1.PodScheduled), conditionOf(p, corev1.PodReady)
 	if p.Spec.NodeName == "" {
-		t.reason = cmp.Or(scheduled.Message, scheduled.Reason)
+		t.reason, t.gated = cmp.Or(scheduled.Message, scheduled.Reason), len(p.Spec.SchedulingGates) > 0
 		return t, true
 	}
 	t.ends = append(t.ends, scheduled.LastTransitionTime.Time)
@@ -222,6 +225,7 @@ func summarize(write *v1alpha1.ScaleUp, pods []timeline, now time.Time) *ScaleUp
 				continue
 			case len(pod.ends) == n:
 				stage.Waiting, stage.Reason = stage.Waiting+1, cmp.Or(stage.Reason, pod.reason)
+				stage.Gated = stage.Gated || pod.gated
 			default:
 				end = pod.ends[n]
 			}

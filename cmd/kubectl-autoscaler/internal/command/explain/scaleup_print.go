@@ -3,7 +3,6 @@ package explain
 import (
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 	"text/tabwriter"
 	"time"
@@ -50,9 +49,19 @@ func (v *View) printScaleUp(out io.Writer, now time.Time) {
 		fmt.Fprintf(w, "  %s\t%s\t%s\t%s\t%s\n", stage.Name, stageTexts[stage.Name].ends, human.Seconds(stage.MedianSeconds), human.Seconds(stage.MaxSeconds), stage.waiting())
 	}
 	_ = w.Flush() // like the other writes to out
-	if slices.ContainsFunc(s.Stages, func(stage Stage) bool { return stage.Name == s.Longest && stage.MaxSeconds > quickStageSeconds }) {
-		fmt.Fprintf(out, "  %s\n", strings.ReplaceAll(stageTexts[s.Longest].cure, "\n", "\n  "))
+	for _, stage := range s.Stages {
+		if stage.Name == s.Longest && stage.MaxSeconds > quickStageSeconds {
+			fmt.Fprintf(out, "  %s\n", strings.ReplaceAll(stage.cure(), "\n", "\n  "))
+		}
 	}
+}
+
+func (s *Stage) cure() string {
+	if s.Gated {
+		return "A scheduling gate holds pods back, so more nodes alone would not help. Check the controller that is meant\n" +
+			"to remove it; the pods' spec.schedulingGates names it."
+	}
+	return stageTexts[s.Name].cure
 }
 
 func (s *ScaleUp) outcome() string {

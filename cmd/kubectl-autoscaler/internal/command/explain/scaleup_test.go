@@ -112,6 +112,8 @@ The last scale-up, from 1 to 4, 60m ago: 3 new pods Ready after 2m10s
 
 	quick, ofAJob := podAt(0, 0, 1, 3), podAt(0)
 	ofAJob.OwnerReferences = []metav1.OwnerReference{{APIVersion: "batch/v1", Kind: "Job", Name: "migrate", Controller: new(true)}}
+	gated := podAt(0)
+	gated.Spec.SchedulingGates = []corev1.PodSchedulingGate{{Name: "example.com/quota"}}
 	for name, tc := range map[string]struct {
 		reader podsReader
 		want   []string
@@ -123,6 +125,10 @@ The last scale-up, from 1 to 4, 60m ago: 3 new pods Ready after 2m10s
 		"counts the time of a pod that still has no node": {
 			podsReader{replicas: 4, pods: []corev1.Pod{quick, quick, podAt(0)}},
 			[]string{"2 of 3 new pods Ready so far", "1 pod: 0/3 nodes are available", "waiting for a node"},
+		},
+		"blames a scheduling gate, and not the nodes": {
+			podsReader{replicas: 4, pods: []corev1.Pod{quick, quick, gated}},
+			[]string{"A scheduling gate holds pods back"},
 		},
 		"names an image that cannot be pulled": {
 			podsReader{replicas: 4, pods: []corev1.Pod{quick, podAt(0, 0), podAt(0, 0)}},

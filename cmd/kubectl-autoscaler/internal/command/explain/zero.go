@@ -98,6 +98,8 @@ func (v *View) printZero(w io.Writer, c cli.Color) {
 		fmt.Fprintln(w, "State       idle: no work has been seen, so it has no replicas")
 	case len(v.AwakeBecause) > 0:
 		fmt.Fprintf(w, "State       awake: %s\n", cli.Escape(strings.Join(v.AwakeBecause, ", or ")))
+	case v.Decision != nil && v.Decision.Rule == scaling.RulePodsStarting:
+		fmt.Fprintln(w, "State       awake: there is no more work, but the cooldown waits for a pod to become Ready")
 	}
 	label := "Wakes when"
 	for _, condition := range v.WakesWhen {

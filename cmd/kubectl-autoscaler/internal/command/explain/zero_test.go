@@ -126,6 +126,13 @@ func TestAwakeState(t *testing.T) {
 	}
 }
 
+func TestNextWithAFailedMetric(t *testing.T) {
+	p := newWorker(t)
+	p.looks(50, 10*time.Minute)
+	p.looks(-1, time.Minute)
+	assert.Contains(t, explained(t, p, p.current), "Next        nothing, unless metric total gets a valid sample\n")
+}
+
 func TestStoppedState(t *testing.T) {
 	t.Run("gives the stop as the reason why there is no decision", func(t *testing.T) {
 		p := newWorker(t)
@@ -153,6 +160,9 @@ func TestProjectionWithPods(t *testing.T) {
 		moves, err := project(p.autoscaler, p.profiles, p.now)
 		require.NoError(t, err)
 		assert.Empty(t, moves)
+	})
+	t.Run("says that the cooldown waits for a pod", func(t *testing.T) {
+		assert.Contains(t, explained(t, coolingDown(t, scaling.RulePodsStarting), 1), "State       awake: there is no more work, but the cooldown waits for a pod")
 	})
 	t.Run("allows for the longest wait for a Ready pod", func(t *testing.T) {
 		p := coolingDown(t, scaling.RulePodsStarting)
