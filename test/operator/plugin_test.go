@@ -203,6 +203,13 @@ spec:
   metrics:
   - {name: load, type: Prometheus, metricProfileRef: fresh, targetPerReplica: "100"}
 `
+	stopManifest = `apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: web
+spec:
+  replicas: 0
+`
 )
 
 func TestValidateAsksTheServerAndStoresNothing(t *testing.T) {
@@ -230,6 +237,8 @@ func TestValidateAsksTheServerAndStoresNothing(t *testing.T) {
 	}{
 		"without the server":           {"reader", named("second"), false, 0, []string{`MetricProfile "` + c.profile() + `" is not among the given files`}, nil},
 		"a Deployment that is held":    {"applier", named("second"), true, 1, []string{object + "second: " + taken}, nil},
+		"a manifest that stops it":     {"reader", stopManifest, true, 0, []string{`AutoScaler "web" will own this count`, "which stops the workload"}, nil},
+		"that, and no right to list":   {"creator", stopManifest, true, 0, []string{"whether an AutoScaler owns this count is unknown"}, nil},
 		"a generated name":             {"applier", strings.Replace(named("second"), "name: second", "generateName: second-", 1), true, 1, []string{taken}, nil},
 		"a profile that is new":        {"applier", freshManifest, true, 0, []string{`the cluster has no MetricProfile "fresh" yet; it is among the given files, and must be applied first`}, nil},
 		"dryRun stays":                 {"applier", named("plain") + "  dryRun: true\n", true, 0, nil, nil},

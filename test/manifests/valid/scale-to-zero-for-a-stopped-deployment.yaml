@@ -1,5 +1,5 @@
 # given: profile
-# warn: spec.targetRef.name: Deployment "web" is scaled to 0 and counts as stopped; set scaleToZero.startIdle to wake it when there is work
+# warn: spec.targetRef.name: Deployment "web" is scaled to 0 and counts as stopped; set scaleToZero.startIdle to wake it when there is work, or ignoreManifestZero if its manifest has replicas: 0
 apiVersion: apps/v1
 kind: Deployment
 metadata:

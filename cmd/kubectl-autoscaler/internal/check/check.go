@@ -34,6 +34,8 @@ type item struct {
 	isUnchecked bool
 	// hasPlaceholder is true if a value is invalid only until a variable in it is replaced.
 	hasPlaceholder bool
+	// unmatched is set for a workload that has a replica count, but no AutoScaler among the files.
+	unmatched *workloadDocument
 }
 
 func (i *item) key() types.NamespacedName {

@@ -21,6 +21,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/jsonmergepatch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/kube"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
 )
@@ -39,6 +40,8 @@ func (w *warningCollector) HandleWarningHeader(code int, _, text string) {
 type server struct {
 	client   client.Client
 	warnings *warningCollector
+	// autoScalers are those of the namespaces that have been listed.
+	autoScalers map[string][]v1alpha1.AutoScaler
 }
 
 // checkOnServer dry-runs each of the operator's objects. It returns an error if some could not be checked.
@@ -47,7 +50,7 @@ func (o *Options) checkOnServer(ctx context.Context, r *repository, items []*ite
 	if err != nil {
 		return err
 	}
-	s := &server{warnings: &warningCollector{}}
+	s := &server{warnings: &warningCollector{}, autoScalers: map[string][]v1alpha1.AutoScaler{}}
 	config.WarningHandler = s.warnings
 	if s.client, err = kube.NewClient(config); err != nil {
 		return err
@@ -55,6 +58,9 @@ func (o *Options) checkOnServer(ctx context.Context, r *repository, items []*ite
 	var failed []error
 	var connErr error
 	for _, i := range items {
+		if i.unmatched != nil && connErr == nil {
+			s.checkReplicas(ctx, i)
+		}
 		if i.kind == nil || i.hasPlaceholder { // another group, or what is already reported
 			continue
 		}
@@ -75,6 +81,26 @@ func (o *Options) checkOnServer(ctx context.Context, r *repository, items []*ite
 		return fmt.Errorf("%w (and %s more; the report has a note for each)", failed[0], human.Count(len(failed)-1, "object"))
 	}
 	return errors.Join(failed...)
+}
+
+// checkReplicas notes the replica count in a manifest if the workload's AutoScaler is only in the cluster. An account
+// that may not list AutoScalers still passes.
+func (s *server) checkReplicas(ctx context.Context, i *item) {
+	d, id := i.unmatched, i.unmatched.id()
+	all, listed := s.autoScalers[id.namespace]
+	if !listed {
+		var list v1alpha1.AutoScalerList
+		if err := s.client.List(ctx, &list, client.InNamespace(id.namespace)); err != nil {
+			i.addFinding(LevelNote, RuleServer, d.kind.ReplicasField(), "whether an AutoScaler owns this count is unknown: "+err.Error())
+		}
+		all, s.autoScalers[id.namespace] = list.Items, list.Items
+	}
+	for n := range all {
+		if a := &all[n]; !a.Spec.DryRun && targetOf(a) == id {
+			i.addFinding(LevelNote, RuleServer, d.kind.ReplicasField(), countInManifest(a, d.replicas()))
+			return
+		}
+	}
 }
 
 // dryRun records a refusal as findings. It returns an error only if the object could not be checked.

@@ -66,6 +66,9 @@ func countInManifest(a *v1alpha1.AutoScaler, replicas any) string {
 // custom resource gets a default instead, so there its absence is a note.
 func (c *checker) checkReplicas(d workloadDocument) *item {
 	i := &item{Document: d.Document, object: d.Object, name: title(d.Object)}
+	if len(c.store.byTarget[d.id()]) == 0 && d.replicas() != nil {
+		i.unmatched = &d
+	}
 	for _, a := range c.store.byTarget[d.id()] {
 		if a.Spec.DryRun {
 			continue
