@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -125,6 +126,15 @@ func TestPluginAtZero(t *testing.T) {
 	t.Run("shows an idle workload and what wakes it", func(t *testing.T) {
 		assert.Regexp(t, `State +idle: .*\nWakes when +metric load is above 3`, c.plugin(admin, "explain", "worker").out)
 		assert.Regexp(t, `worker +0 +held .* idle: `, c.plugin(admin, "audit").out)
+	})
+	t.Run("returns from a pause when the guard has let go, so that a deploy can start it", func(t *testing.T) {
+		isGuarded := func() bool { return c.holderOf("worker") != "" }
+		for range 3 { // The operator waits a moment after each change of the index.
+			require.Eventually(t, isGuarded, time.Minute, 10*time.Millisecond)
+			require.Zero(t, c.plugin(admin, "pause", "worker").code)
+			require.False(t, isGuarded())
+			require.Zero(t, c.plugin(admin, "resume", "worker").code)
+		}
 	})
 	t.Run("warns that a pause keeps it at 0, and wakes it after resume", func(t *testing.T) {
 		assert.Contains(t, c.plugin(admin, "pause", "worker").err, "is idle and does not wake during the pause")

@@ -85,6 +85,9 @@ func (o *pauseOptions) run(c *cobra.Command, args []string, streams cli.Streams)
 	}
 	target := workload.KeyOf(a.Spec.TargetRef)
 	if !scales {
+		if s.awaitOpenGuard(c.Context()) {
+			fmt.Fprintf(streams.Err, "warning: the guard still keeps others from changing the count; %s\n", operatorDown)
+		}
 		if a.Status.Idle {
 			fmt.Fprintf(streams.Err, "warning: %s is idle and does not wake during the pause, and stays at 0 if the AutoScaler is deleted or an HPA takes over; "+
 				"to run it, pause again with --replicas\n", target.Describe())

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -17,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/cluster"
 )
@@ -91,6 +93,21 @@ func (s *session) apply(ctx context.Context, fields pauseFields) error {
 		return fmt.Errorf("AutoScaler %s was changed, but the operator has not seen it within %s; %s", key, s.timeout, operatorDown)
 	}
 	return err
+}
+
+// awaitOpenGuard waits until no ScaleGuard names the AutoScaler, because until then a deploy's count is dropped.
+// It gives up if they cannot be listed, which a pause does not require.
+func (s *session) awaitOpenGuard(ctx context.Context) (isStillClosed bool) {
+	a := s.autoScaler
+	err := s.poll(ctx, func(ctx context.Context) (bool, error) {
+		var guards v1alpha1.ScaleGuardList
+		err := s.client.List(ctx, &guards, client.InNamespace(a.Namespace))
+		return !slices.ContainsFunc(guards.Items, func(g v1alpha1.ScaleGuard) bool {
+			holder, _ := g.HolderOf(string(workload.KeyOf(a.Spec.TargetRef)))
+			return holder == a.Name
+		}), err
+	})
+	return errors.Is(err, context.DeadlineExceeded)
 }
 
 func (s *session) poll(ctx context.Context, done wait.ConditionWithContextFunc) error {
