@@ -97,7 +97,7 @@ func (s *server) checkReplicas(ctx context.Context, i *item) {
 	}
 	for n := range all {
 		if a := &all[n]; !a.Spec.DryRun && targetOf(a) == id {
-			i.addFinding(LevelNote, RuleServer, d.kind.ReplicasField(), countInManifest(a, d.replicas()))
+			i.addFinding(LevelNote, RuleServer, d.kind.ReplicasField(), fmt.Sprintf("AutoScaler %q in the cluster owns this count; %s", a.Name, countInManifest(a, d.replicas())))
 			return
 		}
 	}

@@ -50,7 +50,7 @@ func (d workloadDocument) replicas() any {
 
 // countInManifest says what each deploy of a manifest with this count does.
 func countInManifest(a *v1alpha1.AutoScaler, replicas any) string {
-	message := fmt.Sprintf("AutoScaler %q will own this count; remove it from the manifest, or every apply requests %v again", a.Name, replicas)
+	message := fmt.Sprintf("remove it from the manifest, or every apply requests %v again", replicas)
 	switch {
 	case fmt.Sprint(replicas) != "0":
 		return message
@@ -74,7 +74,7 @@ func (c *checker) checkReplicas(d workloadDocument) *item {
 			continue
 		}
 		if replicas := d.replicas(); replicas != nil {
-			i.addFinding(LevelWarning, RuleSet, d.kind.ReplicasField(), countInManifest(a, replicas))
+			i.addFinding(LevelWarning, RuleSet, d.kind.ReplicasField(), fmt.Sprintf("AutoScaler %q will own this count; %s", a.Name, countInManifest(a, replicas)))
 		} else if w, err := d.kind.View(d.Object); err == nil && !w.HasReplicas {
 			i.addFinding(LevelNote, RuleSet, "spec", fmt.Sprintf("%s is not set; AutoScaler %q does nothing until the CRD's default or the object's controller sets it", d.kind.ReplicasField(), a.Name))
 		} else {

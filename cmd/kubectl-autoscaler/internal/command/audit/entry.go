@@ -276,7 +276,7 @@ func targetNotes(t *target, e *Entry) []string {
 	case e.ReplicasUnknown:
 		notes = append(notes, t.noCount)
 	case e.Replicas == 0 && len(e.Managers) == 1 && e.Managers[0].Kind == binding.HPAKind && e.Managers[0].CreatedBy == "":
-		notes = append(notes, "at 0: an HPA does not start a workload that it has not scaled to 0 itself")
+		notes = append(notes, "at 0: unless the HPA has scaled it there itself, it stays until you run kubectl scale")
 	}
 	if t.controller != "" {
 		notes = append(notes, t.controller+" controls it and may set the count")

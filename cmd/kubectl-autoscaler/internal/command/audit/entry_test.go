@@ -71,7 +71,7 @@ func TestADeploymentAtZeroUnderAManager(t *testing.T) {
 	why := func(managers ...*binding.ManagerError) []string {
 		return newEntry(&facts{target: atZero, managers: managers}).Why
 	}
-	assert.Equal(t, []string{"at 0: an HPA does not start a workload that it has not scaled to 0 itself"}, why(aManager(binding.HPAKind, "web", "")))
+	assert.Equal(t, []string{"at 0: unless the HPA has scaled it there itself, it stays until you run kubectl scale"}, why(aManager(binding.HPAKind, "web", "")))
 	assert.Empty(t, why(aManager("ScaledObject", "web", ""), aManager(binding.HPAKind, "keda-hpa-web", `ScaledObject "web"`)))
 }
 
