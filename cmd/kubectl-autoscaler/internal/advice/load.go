@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
@@ -18,6 +19,8 @@ const (
 	finestStep = v1alpha1.DefaultPollIntervalSeconds * time.Second
 	// MaxHistory bounds the memory, because the load of a workload is held as a whole.
 	MaxHistory = 400 * day
+	// rateWindow is the longest range that a query's rate is expected to have.
+	rateWindow = 5 * time.Minute
 )
 
 // ErrTooMuchHistory means that the history is longer than MaxHistory.
@@ -55,6 +58,9 @@ func (an *analysis) readLoad(ctx context.Context) (err error) {
 		return err
 	}
 	for i := range an.metrics {
+		if an.Source.Prometheus != "" {
+			raiseFirstRates(loads[i], w.Step)
+		}
 		if m := &an.metrics[i]; an.readsAmount(m) {
 			for row := range loads[i] {
 				loads[i][row].Value = m.inTargetUnit(loads[i][row].Value)
@@ -63,6 +69,26 @@ func (an *analysis) readLoad(ctx context.Context) (err error) {
 		an.metrics[i].load = loads[i]
 	}
 	return nil
+}
+
+// raiseFirstRates raises the first values of the history, and those after each gap, to the first one whose range is
+// full of samples. Until then a rate climbs from almost nothing, and a replay would take that for a jump of the load.
+func raiseFirstRates(loads []simulate.Load, step time.Duration) {
+	rows := int((rateWindow + step - 1) / step)
+	for first := 0; first+rows < len(loads); first++ {
+		if first > 0 && !loads[first-1].Absent {
+			continue
+		}
+		climb := loads[first : first+rows+1]
+		if slices.ContainsFunc(climb, func(l simulate.Load) bool { return l.Absent }) {
+			continue
+		}
+		for row := range rows {
+			if climb[row].Value < climb[rows].Value {
+				climb[row].Value = climb[rows].Value
+			}
+		}
+	}
 }
 
 // readsAmount reports whether a utilization is read in cores or bytes, and then divided by today's request. That

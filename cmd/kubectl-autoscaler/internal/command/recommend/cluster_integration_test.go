@@ -45,6 +45,10 @@ const (
 	startup  = 45 * time.Second
 )
 
+// dailyPeak is when the histories end, and whole days earlier they begin. At that time of day, it matters most that
+// the first rates are too low.
+var dailyPeak = time.Date(2026, 11, 12, 6, 0, 0, 0, time.UTC)
+
 // stranger is a cluster in which the operator has never been installed, with a Prometheus.
 type stranger struct {
 	kubeconfig, prometheus string
@@ -57,7 +61,7 @@ func startStranger(t *testing.T) *stranger {
 	running, err := testcluster.Start(t.Context(), testcluster.Options{Dir: filepath.Join(t.TempDir(), "cluster")})
 	require.NoError(t, err)
 	t.Cleanup(func() { assert.NoError(t, running.Stop()) })
-	s := &stranger{kubeconfig: running.Kubeconfig(), prometheus: backfill.Start(t), now: time.Now().Truncate(time.Minute)}
+	s := &stranger{kubeconfig: running.Kubeconfig(), prometheus: backfill.Start(t), now: dailyPeak}
 	s.admin, err = client.New(running.Config(), client.Options{Scheme: env.Scheme})
 	require.NoError(t, err)
 
@@ -146,7 +150,7 @@ func (s *stranger) record(t *testing.T, days int, w backfill.Workload) {
 
 // as returns the arguments for a user, or for the administrator if that is empty.
 func (s *stranger) as(user string, args ...string) []string {
-	return append([]string{"--kubeconfig", s.kubeconfig, "--as", user, "--prometheus", s.prometheus}, args...)
+	return append([]string{"--kubeconfig", s.kubeconfig, "--as", user, "--prometheus", s.prometheus, "--to", s.now.Format(time.RFC3339)}, args...)
 }
 
 // requireChange checks that the history was read completely, and that the API server accepts the manifests.
