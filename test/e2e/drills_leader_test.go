@@ -32,28 +32,29 @@ func (w *testEnv) leaderFailover(from int32, flags ...string) {
 	killed := time.Now()
 	w.kubectl(append([]string{"--namespace=" + systemNamespace, "delete", "pod", podOf(leader), "--wait=false"}, flags...)...)
 	w.waitForNewLeader(leader)
-	takeover := time.Now()
-	w.eventually("a scale-down", 2*timeout, func(context.Context) error {
-		if len(w.recorder.since(shop, service, dropped)) == 0 {
+	// The old leader goes on scaling during its shutdown delay, so only later changes are the new one's.
+	takeover := w.leaderSince()
+	w.eventually("a scale-down by the new leader", 2*timeout, func(context.Context) error {
+		if len(w.recorder.since(shop, service, takeover)) == 0 {
 			return errors.New("no replica change yet")
 		}
 		return nil
 	})
-	first := w.recorder.since(shop, service, dropped)[0]
+	first, resumed := w.recorder.since(shop, service, dropped)[0], w.recorder.since(shop, service, takeover)[0]
 	assert.Less(w, first.to, first.from)
 	// The last poll that saw the high load was up to one interval before the drop. Allow one more second
 	// for observation delay.
 	assert.GreaterOrEqual(w, first.seen.Sub(dropped), window-(drillPoll+1)*time.Second, "scaled down before the window ended")
-	assert.Less(w, first.seen.Sub(takeover), window+3*drillPoll*time.Second, "failover must delay the scale-down by at most one window")
+	assert.Less(w, resumed.seen.Sub(takeover), window+3*drillPoll*time.Second, "failover must delay the scale-down by at most one window")
 	w.waitForReplicas(shop, service, 4, 2*timeout)
-	for _, change := range w.recorder.since(shop, service, dropped) {
-		assert.True(w, first.from-change.to == 1 || change.seen.Sub(killed) >= window-time.Second,
+	for _, change := range w.recorder.since(shop, service, takeover) {
+		assert.True(w, resumed.from-change.to == 1 || change.seen.Sub(takeover) >= window-time.Second,
 			"a new leader may remove at most one replica in its first window: %+v", change)
 	}
 	w.waitForOperator()
-	w.report("- %s, %.0f s into a window of %s: another one leads after %.1f s; the first scale-down (%d → %d) comes %.0f s after the load had dropped, %.0f s after the change.",
+	w.report("- %s, %.0f s into a window of %s: another one leads after %.1f s; its first scale-down (%d → %d) comes %.0f s after the load had dropped, %.0f s after the change.",
 		baseName(w.Name()), killed.Sub(dropped).Seconds(), window, takeover.Sub(killed).Seconds(),
-		first.from, first.to, first.seen.Sub(dropped).Seconds(), first.seen.Sub(takeover).Seconds())
+		resumed.from, resumed.to, resumed.seen.Sub(dropped).Seconds(), resumed.seen.Sub(takeover).Seconds())
 }
 
 // partition drops the pods' traffic until heal is called. The kubelet can still reach them.

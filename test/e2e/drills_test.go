@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -98,9 +99,22 @@ func (w *testEnv) waitForOperator() {
 	})
 }
 
+func (w *testEnv) lease(ctx context.Context) (*coordinationv1.Lease, error) {
+	return w.clientset.CoordinationV1().Leases(systemNamespace).Get(ctx, controller.FieldManager, metav1.GetOptions{})
+}
+
+// leaderSince returns when the leader acquired the lease.
+func (w *testEnv) leaderSince() time.Time {
+	w.Helper()
+	lease, err := w.lease(w.Context())
+	require.NoError(w, err)
+	require.NotNil(w, lease.Spec.AcquireTime)
+	return lease.Spec.AcquireTime.Time
+}
+
 // leader returns the holder identity of the operator's lease.
 func (w *testEnv) leader(ctx context.Context) (string, error) {
-	lease, err := w.clientset.CoordinationV1().Leases(systemNamespace).Get(ctx, controller.FieldManager, metav1.GetOptions{})
+	lease, err := w.lease(ctx)
 	if err != nil {
 		return "", err
 	}
