@@ -45,8 +45,8 @@ const (
 	startup  = 45 * time.Second
 )
 
-// dailyPeak is when the histories end, and whole days earlier they begin. At that time of day, it matters most that
-// the first rates are too low.
+// dailyPeak is the end of every history. They last whole days, so they also begin at the peak, where rates that
+// start too low distort a replay the most.
 var dailyPeak = time.Date(2026, 11, 12, 6, 0, 0, 0, time.UTC)
 
 // stranger is a cluster in which the operator has never been installed, with a Prometheus.
