@@ -1,10 +1,12 @@
 package effect
 
 import (
+	"slices"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
@@ -16,6 +18,15 @@ import (
 
 // minute is the count, the Ready pods and the demand of a queue worker, once a minute.
 type minute struct{ replicas, ready, demand int32 }
+
+func (m minute) input(now time.Time) *Input {
+	d := &scaling.Decision{Recommended: m.demand, TotalMetrics: 1}
+	d.Metrics[0].Validity = scaling.Valid
+	return &Input{
+		Now: now, Target: &target.Target{Replicas: m.replicas, Ready: m.ready},
+		Policy: &scaling.Policy{}, Metrics: &sampling.Result{Readiness: sampling.Readiness{Starting: m.ready == 0}}, Decision: d,
+	}
+}
 
 func TestPodsNotReady(t *testing.T) {
 	for name, tc := range map[string]struct {
@@ -30,6 +41,7 @@ func TestPodsNotReady(t *testing.T) {
 		"ignores pods that are not needed":   {"", []minute{{5, 3, 3}, {5, 3, 3}, {5, 3, 3}}, false},
 		"ignores a ramp whose pods follow":   {"", []minute{{5, 3, 5}, {7, 5, 7}, {9, 7, 9}, {11, 9, 11}}, false},
 		"lasts while only some of them come": {"", []minute{{5, 0, 5}, {20, 0, 20}, {20, 0, 20}, {20, 5, 20}}, true},
+		"starts again after they have come":  {"", []minute{{5, 0, 5}, {5, 5, 5}, {5, 4, 5}}, false},
 		"starts again after a stop":          {"", []minute{{5, 0, 5}, {0, 0, 0}, {0, 0, 0}, {5, 0, 5}}, false},
 		"survives a restart":                 {v1alpha1.ReasonPodsNotReady, []minute{{5, 0, 5}}, true},
 	} {
@@ -41,14 +53,31 @@ func TestPodsNotReady(t *testing.T) {
 				if m.replicas == 0 {
 					continue
 				}
-				d := &scaling.Decision{Recommended: m.demand, TotalMetrics: 1}
-				d.Metrics[0].Validity = scaling.Valid
-				got = s.Observe(&Input{
-					Now: noon.Add(time.Duration(i) * time.Minute), Target: &target.Target{Replicas: m.replicas, Ready: m.ready},
-					Policy: &scaling.Policy{}, Metrics: &sampling.Result{Readiness: sampling.Readiness{Starting: m.ready == 0}}, Decision: d,
-				})
+				got = s.Observe(m.input(noon.Add(time.Duration(i) * time.Minute)))
 			}
 			assert.Equal(t, tc.want, got.Reason == v1alpha1.ReasonPodsNotReady)
 		})
 	}
+}
+
+// A container without a readiness probe is Ready from each restart until it crashes again.
+func TestCrashLoop(t *testing.T) {
+	const runsFor, repairedAt = 5, 700
+	restarts := []int{0, 15, 40, 85, 170, 335, 640}
+	var s State
+	var reported []int
+	for second := range 900 {
+		pods := minute{replicas: 5, demand: 5}
+		if second >= repairedAt || slices.ContainsFunc(restarts, func(at int) bool { return at <= second && second < at+runsFor }) {
+			pods.ready = 5
+		}
+		if s.Observe(pods.input(noon.Add(time.Duration(second)*time.Second))).Reason == v1alpha1.ReasonPodsNotReady {
+			reported = append(reported, second)
+		}
+	}
+	require.NotEmpty(t, reported)
+	first, last := reported[0], reported[len(reported)-1]
+	t.Run("is reported within three minutes", func(t *testing.T) { assert.LessOrEqual(t, first, 180) })
+	t.Run("stays reported while the pods are Ready for a moment", func(t *testing.T) { assert.Len(t, reported, 1+last-first) })
+	t.Run("is no longer reported a minute after its repair", func(t *testing.T) { assert.Less(t, last, repairedAt+60) })
 }
