@@ -8,6 +8,7 @@ import (
 	"io"
 	"net/http"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -76,12 +77,16 @@ func (j judge) reportable(since time.Time) (least, most int) {
 	return least, most + max(len(end.pods)-int(j.count()), 0)
 }
 
+func (h *history) reportedPods() (total int) {
+	for _, pods := range h.reported {
+		total += pods
+	}
+	return total
+}
+
 func (j judge) reviewReports() []violation {
 	least, most := j.reportable(time.Time{})
-	reported := 0
-	for _, pods := range j.reported {
-		reported += pods
-	}
+	reported := j.reportedPods()
 	if least+reported > 0 {
 		j.judges(ruleReportsJobs)
 	}
@@ -94,33 +99,51 @@ func (j judge) reviewReports() []violation {
 // checkBusyCounter compares the operator's counter, which has no label for the namespace, with the whole batch.
 func (c *testCluster) checkBusyCounter(ctx context.Context, t *testing.T) {
 	t.Helper()
-	counted := 0
-	for _, address := range c.operator.metricsAddresses {
-		var page string
-		require.EventuallyWithT(t, func(t *assert.CollectT) { page = fetch(ctx, t, "http://"+address+"/metrics") }, time.Minute, heartbeat)
-		for line := range strings.Lines(page) {
-			if strings.HasPrefix(line, "autoscale_busy_pods_removed_total{") {
-				n, err := strconv.Atoi(strings.Fields(line)[1])
-				require.NoError(t, err)
-				counted += n
-			}
-		}
-	}
-	var least, most int
+	var counted, least, most int
+	assert.EventuallyWithT(t, func(t *assert.CollectT) {
+		counted = c.operator.busyPodsRemoved(ctx, t)
+		least, most = c.countableBusyPods()
+		assert.True(t, least <= counted && counted <= most, "the counter is %d instead of %d to %d", counted, least, most)
+	}, time.Minute, heartbeat, "the counter of removed busy pods disagrees with the judge")
+	t.Logf("autoscale_busy_pods_removed_total is %d, and the judge expects %d to %d", counted, least, most)
+}
+
+// countableBusyPods returns the range of the counter. It equals the events, which the judge has checked for each
+// service, unless a restart has reset it or an event may have been lost.
+func (c *testCluster) countableBusyPods() (least, most int) {
+	hasRestarted := len(c.operator.logs()) > c.operatorReplicas
 	for _, s := range c.services {
 		s.record(func(h *history) {
-			var restarted time.Time
-			for _, m := range h.moments {
-				if m.leaderless {
-					restarted = m.wall
-				}
+			low, high := h.reportedPods(), h.reportedPods()
+			if hasRestarted || slices.ContainsFunc(s.events, func(e event) bool { return slices.Contains(writeFaults, e.what) }) {
+				low, high = judge{&s.setup, h, newTally()}.reportable(h.lastWithoutLeader())
 			}
-			low, high := judge{&s.setup, h, newTally()}.reportable(restarted)
 			least, most = least+low, most+high
 		})
 	}
-	t.Logf("autoscale_busy_pods_removed_total is %d, and the judge expects %d to %d", counted, least, most)
-	assert.True(t, least <= counted && counted <= most, "the counter of removed busy pods disagrees with the judge")
+	return least, most
+}
+
+func (h *history) lastWithoutLeader() (at time.Time) {
+	for _, m := range h.moments {
+		if m.leaderless {
+			at = m.wall
+		}
+	}
+	return at
+}
+
+func (o *operator) busyPodsRemoved(ctx context.Context, t require.TestingT) (total int) {
+	for _, address := range o.metricsAddresses {
+		for line := range strings.Lines(fetch(ctx, t, "http://"+address+"/metrics")) {
+			if strings.HasPrefix(line, "autoscale_busy_pods_removed_total{") {
+				n, err := strconv.Atoi(strings.Fields(line)[1])
+				require.NoError(t, err)
+				total += n
+			}
+		}
+	}
+	return total
 }
 
 func fetch(ctx context.Context, t require.TestingT, url string) string {
