@@ -170,6 +170,9 @@ func (j judge) lateScaleDowns() []violation {
 			} else {
 				lastValid = m.wall
 			}
+			if m.leaderless {
+				lastValid = time.Time{} // The next leader has no sample from before a gap.
+			}
 			return hasSurplus
 		},
 		excuse: func(m *moment) excuse {

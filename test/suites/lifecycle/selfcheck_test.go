@@ -141,6 +141,14 @@ func TestJudge(t *testing.T) {
 	grows := func(from int32, delay time.Duration) *story {
 		return newStory(from, load{from, from}).loadIs(load{6, 6}).pass(delay).operatorScales(6).pass(time.Minute - delay)
 	}
+	// outlastsGap lets the load fall just before a gap in the metrics, in which the operator may restart.
+	outlastsGap := func(restarts bool, afterGap time.Duration) *story {
+		s := newStory(4, busy).with(func(s *story) { s.metrics, s.patient = []metric{externalQueue}, true }).loadIs(load{1, 1})
+		s.now.faults, s.now.leaderless = []happening{metricsFlap, metricsFail}, restarts
+		s.pass(sampleInterval).with(func(s *story) { s.now.leaderless = false }).pass(flapGap)
+		s.now.faults = []happening{metricsFlap}
+		return s.pass(afterGap)
+	}
 	for _, c := range []struct {
 		name   string
 		broken []rule
@@ -164,6 +172,10 @@ func TestJudge(t *testing.T) {
 		{"accepts a workload that is not installed yet", newStory(unset, load{}).review(), ""},
 		{"accepts a shortage during a stop", newStory(4, busy).personStops().pass(time.Minute).review(), ""},
 		{"accepts traffic that no pod has measured", newStory(1, load{}).with(slowPods).loadIs(load{traffic: 4}).pass(time.Minute).review(), ""},
+
+		{"rejects a window that ignores the last sample before a gap", outlastsGap(false, patientWindow+2*pollInterval).review(), ruleComesDown},
+		{"accepts that of a new leader, which has no such sample", outlastsGap(true, patientWindow+2*pollInterval).review(), ""},
+		{"rejects more than a window after the gap", outlastsGap(true, patientWindow+lowerWithin+pollInterval).review(), ruleComesDown},
 
 		{"rejects a write that ends a stop", newStory(4, busy).personStops().operatorScales(4).review(), ruleStopHolds},
 		{"accepts that after a takeover", newStory(4, busy).personStops().personBlurs(stopped).operatorScales(4).review(), ""},
