@@ -10,8 +10,8 @@ import (
 // has never been Ready. It is the HPA controller's.
 const initialReadinessDelay = 30 * time.Second
 
-// nearLimit is the share of its CPU limit from which a pod is throttled most of the time.
-const nearLimit = 0.9
+// nearCPULimit is the share of its CPU limit from which a pod is throttled most of the time.
+const nearCPULimit = 0.9
 
 // Usage is what a source has measured of each pod. It is shared, and must not be changed.
 type Usage struct {
@@ -152,8 +152,9 @@ type PodLoad struct {
 	Measured []PodGroup
 	// Unmeasured is the number of running pods whose usage is unknown.
 	Unmeasured int32
-	// AtLimit is the number of known pods that are at or near their CPU limit. It takes no part in the decision.
-	AtLimit int32
+	// AtCPULimit is the number of measured pods that are at or near their CPU limit, unless they are starting up.
+	// It takes no part in the decision.
+	AtCPULimit int32
 	// Since is the start of the oldest sample that counts.
 	Since time.Time
 	// Skipped explains every pod that is not measured. It takes no part in the decision.
@@ -198,8 +199,8 @@ func (m *PodMetric) Measure(pods []Pod, usage *Usage, replicas int32, now time.T
 		}
 		load.Measured = append(load.Measured, r.PodGroup)
 		load.Since = earliest(load.Since, r.since)
-		if r.atLimit && r.isKnown() {
-			load.AtLimit++
+		if r.atCPULimit && !r.Warming && !r.Settling {
+			load.AtCPULimit++
 		}
 	}
 	sortByLoad(load.Measured)
@@ -233,7 +234,7 @@ type reading struct {
 	PodGroup
 	pod                        string
 	since, taken, readyChanged time.Time
-	atLimit                    bool
+	atCPULimit                 bool
 	missing                    SkipReason
 }
 
@@ -259,7 +260,7 @@ func (m *PodMetric) read(pod *Pod, usage *Usage, now time.Time) reading {
 	r.since, r.taken = sample.At.Add(-sample.Window), sample.At
 	young := now.Before(pod.Started.Add(m.Warmup))
 	r.Warming, r.Settling = young && (!pod.Ready || r.since.Before(pod.ReadyChanged)), m.isSettling(pod, r.since)
-	r.atLimit = pod.Saturation > 0 && sample.Value >= nearLimit*pod.Saturation
+	r.atCPULimit = pod.Saturation > 0 && sample.Value >= nearCPULimit*pod.Saturation
 	return r
 }
 

@@ -99,6 +99,11 @@ func TestMeasure(t *testing.T) {
 			assert.Equal(t, []scaling.SkippedPod{{Reason: tc.want}}, load.Skipped)
 		})
 	}
+	t.Run("counts a throttled pod at its limit even if it is no longer Ready", func(t *testing.T) {
+		throttled := with(unreadyPod, func(p *scaling.Pod) { p.Saturation = fresh.Value })
+		usage := &scaling.Usage{Pods: map[string]scaling.PodSample{"": *fresh}}
+		assert.EqualValues(t, 1, cpuOfPods.Measure([]scaling.Pod{throttled}, usage, 1, start).AtCPULimit)
+	})
 	t.Run("trusts every sample after the warm-up", func(t *testing.T) {
 		short := cpuOfPods
 		short.Warmup = 30 * time.Second

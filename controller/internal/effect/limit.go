@@ -16,7 +16,7 @@ func (in *Input) atCPULimit() (c metav1.Condition, found bool) {
 		if pods == nil || !hasLoadPerPod(*metric) {
 			continue
 		}
-		if _, measured := pods.Average(); 2*pods.AtLimit > measured {
+		if _, measured := pods.Average(); 2*pods.AtCPULimit > measured {
 			return condition.False(v1alpha1.ReasonPodsAtCPULimit, fmt.Sprintf(
 				"most pods are at or near their CPU limit, so metric %q gives only a lower bound of the need, and scaling up may take several rounds; "+
 					"raise or remove the limit, or scale on arriving requests too", metric.Name)), true
