@@ -6,6 +6,8 @@
 //	zero.go        Is a count of 0 our own, or a person's?
 //	record.go      What must the ScaleBinding record?
 //	shadow.go      Which count would a dry run have?
+//	state.go       What is remembered, and what does the status show of it?
+//	held.go        Which events change the count that we insist on?
 package count
 
 import (

@@ -1,4 +1,11 @@
 // Package effect tells whether added replicas run and lower the load per replica. It is pure.
+//
+//	effect.go   the condition ScalingEffective, and pods that stay Pending
+//	unready.go  needed pods that do not become Ready
+//	rollout.go  a stalled rollout
+//	blocked.go  a StatefulSet that waits for an unready pod
+//	limit.go    pods at their CPU limit
+//	plateau.go  a metric that more pods do not lower
 package effect
 
 import (

@@ -1,11 +1,12 @@
 // Package owner claims, writes and releases a workload's replica count. Package count tells it what to record.
 //
-//	target.go   finds the workload
-//	claim.go    claims the count, or yields it to another replica manager
-//	write.go    has the only write to /scale, and the checks before it
-//	settle.go   updates the ScaleBinding at the end of an evaluation
-//	release.go  ends a claim
-//	wake.go     starts an idle workload that its AutoScaler leaves
+//	target.go    finds the workload
+//	bindings.go  finds an AutoScaler's ScaleBindings
+//	claim.go     claims the count, or yields it to another replica manager
+//	write.go     has the only write to /scale, and the checks before it
+//	settle.go    updates the ScaleBinding at the end of an evaluation
+//	release.go   ends a claim
+//	wake.go      starts an idle workload that its AutoScaler leaves
 package owner
 
 import (
