@@ -67,6 +67,24 @@ func (a *Arbiter) Confirm(ctx context.Context, b *v1alpha1.ScaleBinding, target 
 	return a.update(ctx, b, next, v1alpha1.PhaseHeld, guard, reason)
 }
 
+// SetPause records the owner's pause, or with an empty mode its end. A pause opens the guard in the same
+// write, so that no deploy finds the count without either.
+func (a *Arbiter) SetPause(ctx context.Context, b *v1alpha1.ScaleBinding, mode v1alpha1.PauseMode) (*v1alpha1.ScaleBinding, error) {
+	opens := mode != "" && b.Closed()
+	if b.Spec.Pause == mode && !opens {
+		return b, nil
+	}
+	next := b.DeepCopy()
+	next.Spec.Pause = mode
+	if opens {
+		next.Spec.Guard = v1alpha1.GuardOpen
+	}
+	if err := a.Writer.Update(ctx, next); err != nil {
+		return nil, err
+	}
+	return next, nil
+}
+
 // Update sets the phase and the guard of an owned binding. The reason is recorded if the phase
 // changes.
 func (a *Arbiter) Update(ctx context.Context, b *v1alpha1.ScaleBinding, phase v1alpha1.ScaleBindingPhase, guard v1alpha1.GuardState, reason string) (*v1alpha1.ScaleBinding, error) {

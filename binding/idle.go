@@ -4,6 +4,8 @@ import (
 	"context"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 )
 
@@ -11,19 +13,38 @@ import (
 // hand in that time without the operator seeing it.
 const markRetention = time.Hour
 
+// staleZeroWindow is how long after a wake a deploy tool may still apply the 0 that it read before.
+const staleZeroWindow = time.Minute
+
 // Zero is what a binding records about a replica count of 0. Its fields are those of the binding's spec.
 type Zero struct {
 	Idle, Stopped      bool
 	WakeReplicas       int32
 	IgnoreManifestZero bool
+	// WokenAt is in UTC and whole seconds, so that equal times compare as equal.
+	WokenAt time.Time
+}
+
+// Woken returns the marks after a wake at this time.
+func (z Zero) Woken(now time.Time) Zero {
+	z.WokenAt = now.UTC().Truncate(time.Second)
+	return z
 }
 
 func storedZero(s *v1alpha1.ScaleBindingSpec) Zero {
-	return Zero{Idle: s.Idle, Stopped: s.Stopped, WakeReplicas: s.WakeReplicas, IgnoreManifestZero: s.IgnoreManifestZero}
+	z := Zero{Idle: s.Idle, Stopped: s.Stopped, WakeReplicas: s.WakeReplicas, IgnoreManifestZero: s.IgnoreManifestZero}
+	if s.WokenAt != nil {
+		return z.Woken(s.WokenAt.Time)
+	}
+	return z
 }
 
 func (z Zero) store(s *v1alpha1.ScaleBindingSpec) {
 	s.Idle, s.Stopped, s.WakeReplicas, s.IgnoreManifestZero = z.Idle, z.Stopped, z.WakeReplicas, z.IgnoreManifestZero
+	s.WokenAt = nil
+	if !z.WokenAt.IsZero() {
+		s.WokenAt = new(metav1.NewTime(z.WokenAt))
+	}
 }
 
 // ZeroOf returns the marks of a binding that still hold. For a free binding, the result applies to a claim
@@ -39,6 +60,9 @@ func ZeroOf(b *v1alpha1.ScaleBinding, now time.Time) Zero {
 	z := storedZero(&b.Spec)
 	if z.Idle && b.Closed() {
 		z.WakeReplicas = max(z.WakeReplicas, 1) // older versions stored no count
+	}
+	if now.Sub(z.WokenAt) > staleZeroWindow {
+		z.WokenAt = time.Time{}
 	}
 	return z
 }

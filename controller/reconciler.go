@@ -15,6 +15,7 @@ import (
 	"example.com/platform/autoscale-operator/controller/internal/count"
 	"example.com/platform/autoscale-operator/controller/internal/effect"
 	"example.com/platform/autoscale-operator/controller/internal/keylock"
+	"example.com/platform/autoscale-operator/controller/internal/lowered"
 	"example.com/platform/autoscale-operator/controller/internal/retry"
 	"example.com/platform/autoscale-operator/controller/internal/sampling"
 	"example.com/platform/autoscale-operator/controller/internal/status"
@@ -35,6 +36,7 @@ type Reconciler struct {
 	states                   states
 	workloadLocks, markLocks keylock.Locks
 	validations              sampling.Validations
+	lowered                  *lowered.Log
 	queue                    sampleQueue
 	// writeSlots is the queue's TakeWriteSlot, or nil without a queue.
 	writeSlots func(request ctrl.Request, priority int) bool
@@ -44,6 +46,7 @@ type Reconciler struct {
 func New(options Options) *Reconciler {
 	t := telemetry.New(options.Client, options.Kinds, workloadsOr(options.Workloads, options.Kinds, options.Client), options.Clock)
 	r := &Reconciler{Options: options, Telemetry: &Telemetry{t}, telemetry: t, states: states{byName: map[types.NamespacedName]*state{}}}
+	r.lowered = lowered.NewLog(options.Clock)
 	if r.Jitter == nil {
 		r.Jitter = func(d time.Duration) time.Duration { return d }
 	}
@@ -143,6 +146,7 @@ func (r *Reconciler) manage(ctx context.Context, s *state, facts count.Facts) (*
 	if stopped := r.followPerson(s, &o.Facts); stopped {
 		return o, nextPoll
 	}
+	s.count.Inherit(&o.Facts)
 
 	if o.Input, o.Err = r.sample(ctx, s, &o.Facts); o.Err != nil {
 		return o, nextPoll

@@ -25,6 +25,8 @@ type RetentionReconciler struct {
 	Workloads *workload.Cache
 	Arbiter   *binding.Arbiter
 	Clock     clock.PassiveClock
+	// AutoScalers finishes a deploy that updates a workload just after it has deleted the AutoScaler. It may be nil.
+	AutoScalers *Reconciler
 }
 
 // Reconcile deletes a binding when that is due.
@@ -38,5 +40,9 @@ func (r *RetentionReconciler) SetupWithManager(mgr ctrl.Manager) error {
 }
 
 func (r *RetentionReconciler) delegate() *retention.Reconciler {
-	return &retention.Reconciler{Client: r.Client, Kinds: r.Kinds, Workloads: workloadsOr(r.Workloads, r.Kinds, r.Client), Arbiter: r.Arbiter, Clock: r.Clock}
+	delegate := &retention.Reconciler{Client: r.Client, Kinds: r.Kinds, Workloads: workloadsOr(r.Workloads, r.Kinds, r.Client), Arbiter: r.Arbiter, Clock: r.Clock}
+	if r.AutoScalers != nil {
+		delegate.FinishDeploy = r.AutoScalers.owner().FinishDeploy
+	}
+	return delegate
 }

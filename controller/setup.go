@@ -57,7 +57,7 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager, writers int) error {
 		Named("autoscaler").
 		For(&v1alpha1.AutoScaler{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(&v1alpha1.AutoScaler{}, handler.EnqueueRequestsFromMapFunc(r.byCompetitor), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(workload.Deployment.NewObject(), handler.EnqueueRequestsFromMapFunc(r.byDeployment), builder.WithPredicates(replicasChanged)).
+		Watches(workload.Deployment.NewObject(), handler.EnqueueRequestsFromMapFunc(r.byDeployment), builder.WithPredicates(replicasChanged, r.observeDeployments())).
 		Watches(&autoscalingv2.HorizontalPodAutoscaler{}, handler.EnqueueRequestsFromMapFunc(r.byHPA), builder.WithPredicates(hpaTargetChanged)).
 		Watches(&v1alpha1.ScaleBinding{}, handler.EnqueueRequestsFromMapFunc(r.byBinding), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		WatchesRawSource(source.Func(r.watchOptionalKinds)).
@@ -70,6 +70,14 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager, writers int) error {
 // replicasChanged drops the updates of a Deployment that call for no new decision.
 var replicasChanged = predicate.Funcs{
 	UpdateFunc: func(e event.UpdateEvent) bool { return workload.Deployment.Changed(e.ObjectOld, e.ObjectNew) },
+}
+
+// observeDeployments drops nothing. As a predicate, it sees an update before the AutoScaler is queued.
+func (r *Reconciler) observeDeployments() predicate.Funcs {
+	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
+		r.lowered.Observe(workload.Deployment, e.ObjectOld, e.ObjectNew)
+		return true
+	}}
 }
 
 // hpaTargetChanged drops updates of an HPA's status.
@@ -106,6 +114,7 @@ func (r *Reconciler) watchOptionalKinds(ctx context.Context, queue workqueue.Typ
 	}
 	r.Managers.OnChange(changed)
 	if r.Workloads != nil {
+		r.Workloads.OnUpdate(r.lowered.Observe)
 		r.Workloads.OnChange(func(namespace string, key workload.Key) { changed(namespace, string(key)) })
 	}
 	return nil

@@ -148,7 +148,7 @@ func (o *rawAutoScaler) isAuthored(path ...string) bool {
 
 func onlyPauseDiffers(a, b rawFields) bool {
 	a, b = maps.Clone(a), maps.Clone(b)
-	for _, name := range []string{"paused", "pausedUntil", "pauseReason"} {
+	for _, name := range []string{"paused", "pausedUntil", "pauseReason", "pauseKeepsCount"} {
 		delete(a, name)
 		delete(b, name)
 	}

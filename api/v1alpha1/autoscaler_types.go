@@ -125,6 +125,12 @@ type AutoScalerSpec struct {
 	// +optional
 	PauseReason string `json:"pauseReason,omitempty"`
 
+	// pauseKeepsCount keeps deploys from lowering the replica count during the pause, while kubectl scale
+	// still works. "kubectl autoscaler pause --replicas" sets it. Before Kubernetes 1.36, such a deploy
+	// only gets a warning.
+	// +optional
+	PauseKeepsCount bool `json:"pauseKeepsCount,omitempty"`
+
 	// dryRun makes the AutoScaler compute recommendations without scaling. A dry run can run alongside
 	// another autoscaler. status.shadow shows the replica count that the workload would have.
 	// +optional

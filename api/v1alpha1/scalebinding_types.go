@@ -110,7 +110,27 @@ type ScaleBindingSpec struct {
 	// ignoreManifestZero is the owner's scaleToZero.ignoreManifestZero, which the guard needs.
 	// +optional
 	IgnoreManifestZero bool `json:"ignoreManifestZero,omitempty"`
+	// wokenAt is when the operator woke the workload. For a minute, the first update to 0 is taken for a deploy
+	// tool's outdated copy of the idle count, and is no stop.
+	// +optional
+	WokenAt *metav1.Time `json:"wokenAt,omitempty"`
+	// pause is set while the owner is paused, and says what the guard does with a deploy that lowers the count.
+	// +optional
+	Pause PauseMode `json:"pause,omitempty"`
 }
+
+// PauseMode determines what the guard does with a deploy that lowers the count during a pause.
+//
+// +kubebuilder:validation:Enum=Warn;KeepCount
+type PauseMode string
+
+// Modes of a pause.
+const (
+	// PauseWarn means that the deploy lowers the count, with a warning.
+	PauseWarn PauseMode = "Warn"
+	// PauseKeepCount means that the count stays.
+	PauseKeepCount PauseMode = "KeepCount"
+)
 
 // ManagerReference identifies a replica manager in the binding's namespace.
 type ManagerReference struct {

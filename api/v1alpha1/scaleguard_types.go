@@ -39,15 +39,16 @@ type ScaleGuardList struct {
 
 // ScaleGuardSpec encodes the held workloads in one string, which CEL searches faster than a map.
 type ScaleGuardSpec struct {
-	// count is the number of workloads in held.
-	// +kubebuilder:validation:Minimum=1
+	// count is the number of workloads in held whose guard is closed.
+	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=350000
 	// +required
 	Count int32 `json:"count"`
 	// held lists the workloads and their AutoScalers, for example "/web=/StatefulSet.apps:db=db/". The
 	// AutoScaler's name is omitted if it matches a Deployment's. Names cannot contain "/" or "=", so
 	// "/web=" matches only that Deployment. A predecessor and the idle state follow their
-	// workload, as in "/web=/web<hpa:frontend/web@idle/".
+	// workload, as in "/web=/web<hpa:frontend/web@idle/". A workload whose AutoScaler is paused or
+	// waiting has only a state, as in "/web@open/".
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=350000
 	// +required

@@ -38,6 +38,7 @@ type Cache struct {
 	mu        sync.RWMutex
 	watches   map[schema.GroupKind]watch
 	listeners []func(namespace string, key Key)
+	observers []func(kind Kind, before, after client.Object)
 }
 
 // watch is the state of one kind.
@@ -94,6 +95,14 @@ func (c *Cache) OnChange(f func(namespace string, key Key)) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.listeners = append(c.listeners, f)
+}
+
+// OnUpdate calls f with both versions of a workload other than a Deployment that has [Kind.Changed], before the
+// functions of [Cache.OnChange]. f must neither block nor change them.
+func (c *Cache) OnUpdate(f func(kind Kind, before, after client.Object)) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.observers = append(c.observers, f)
 }
 
 // Changed reports whether an update of a workload calls for a new decision. Ready pods do not: they are
@@ -174,9 +183,17 @@ func (c *Cache) handler(kind Kind) toolscache.ResourceEventHandler {
 	return toolscache.ResourceEventHandlerFuncs{
 		AddFunc: notify, DeleteFunc: notify,
 		UpdateFunc: func(before, after any) {
-			if kind.Changed(before.(client.Object), after.(client.Object)) {
-				notify(after)
+			was, is := before.(client.Object), after.(client.Object)
+			if !kind.Changed(was, is) {
+				return
 			}
+			c.mu.RLock()
+			observers := c.observers
+			c.mu.RUnlock()
+			for _, f := range observers {
+				f(kind, was, is)
+			}
+			notify(after)
 		},
 	}
 }

@@ -2,7 +2,6 @@ package workload
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -59,19 +58,6 @@ func (w *Workload) ScaledBy() string {
 	return ""
 }
 
-// suppressedAnnotation is set by the guard when it keeps an update from raising a count of 0.
-const suppressedAnnotation = "autoscale.example.com/suppressed-replicas"
-
 // SetByUpdate reports whether the count belongs to a writer of the whole object, such as a deploy. A write
 // of 0 to the scale subresource leaves the count without any owner.
 func (w *Workload) SetByUpdate() bool { return len(w.Writers()) > 0 && w.ScaledBy() == "" }
-
-// Suppressed returns the count that an update asked for since the workload was last scaled to 0, or 0 if
-// there is none. A workload from a cache has none.
-func (w *Workload) Suppressed() int32 {
-	replicas, err := strconv.ParseInt(w.GetAnnotations()[suppressedAnnotation], 10, 32)
-	if err != nil || replicas < 0 || !w.SetByUpdate() {
-		return 0
-	}
-	return int32(replicas)
-}

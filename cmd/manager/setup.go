@@ -179,7 +179,7 @@ func (p *operator) addReconcilers(source *prometheus.Client) error {
 		autoscalers.SetupWithManager(p.mgr, p.options.maxConcurrent),
 		(&controller.GuardReconciler{Client: p.mgr.GetClient(), Clock: clock.RealClock{}}).SetupWithManager(p.mgr),
 		(&controller.RetentionReconciler{
-			Client: p.mgr.GetClient(), Kinds: p.config.Kinds(), Workloads: p.workloads, Arbiter: p.arbiter, Clock: clock.RealClock{},
+			Client: p.mgr.GetClient(), Kinds: p.config.Kinds(), Workloads: p.workloads, Arbiter: p.arbiter, Clock: clock.RealClock{}, AutoScalers: autoscalers,
 		}).SetupWithManager(p.mgr),
 	)
 }

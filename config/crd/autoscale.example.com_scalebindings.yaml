@@ -134,6 +134,13 @@ spec:
                 description: ownerUID is the UID of the owning AutoScaler. It is empty
                   if the binding is free.
                 type: string
+              pause:
+                description: pause is set while the owner is paused, and says what
+                  the guard does with a deploy that lowers the count.
+                enum:
+                - Warn
+                - KeepCount
+                type: string
               predecessor:
                 description: |-
                   predecessor is the HorizontalPodAutoscaler or other replica manager that an AutoScaler replaced.
@@ -203,6 +210,12 @@ spec:
                 format: int32
                 minimum: 0
                 type: integer
+              wokenAt:
+                description: |-
+                  wokenAt is when the operator woke the workload. For a minute, the first update to 0 is taken for a deploy
+                  tool's outdated copy of the idle count, and is no stop.
+                format: date-time
+                type: string
             required:
             - epoch
             - targetRef

@@ -58,17 +58,19 @@ spec:
             description: spec lists the held workloads.
             properties:
               count:
-                description: count is the number of workloads in held.
+                description: count is the number of workloads in held whose guard
+                  is closed.
                 format: int32
                 maximum: 350000
-                minimum: 1
+                minimum: 0
                 type: integer
               held:
                 description: |-
                   held lists the workloads and their AutoScalers, for example "/web=/StatefulSet.apps:db=db/". The
                   AutoScaler's name is omitted if it matches a Deployment's. Names cannot contain "/" or "=", so
                   "/web=" matches only that Deployment. A predecessor and the idle state follow their
-                  workload, as in "/web=/web<hpa:frontend/web@idle/".
+                  workload, as in "/web=/web<hpa:frontend/web@idle/". A workload whose AutoScaler is paused or
+                  waiting has only a state, as in "/web@open/".
                 maxLength: 350000
                 minLength: 1
                 type: string

@@ -112,7 +112,7 @@ func example(name string) *v1alpha1.AutoScaler {
 			TargetRef:   v1alpha1.TargetReference{Name: name, APIVersion: "apps/v1", Kind: "Deployment"},
 			MinReplicas: 2, MaxReplicas: 20, PollIntervalSeconds: 15, PodWarmupSeconds: new(int32(300)), MaxBusyWaitSeconds: new(int32(7200)),
 			PodSettlingSeconds: new(int32(60)),
-			Paused:             true, PausedUntil: &metav1.Time{Time: time.Unix(0, 0)}, PauseReason: "example",
+			Paused:             true, PausedUntil: &metav1.Time{Time: time.Unix(0, 0)}, PauseReason: "example", PauseKeepsCount: true,
 			DryRun: true, ClaimPolicy: v1alpha1.ClaimReject,
 			Metrics: []v1alpha1.MetricSpec{{
 				Name: "load", Type: v1alpha1.MetricTypePrometheus, MetricProfileRef: "example",

@@ -67,9 +67,10 @@ func (e *evaluation) onlyStops() bool {
 	want := *e.old
 	want.Paused = want.Paused || e.object.Paused
 	want.DryRun = want.DryRun || e.object.DryRun
-	stops := want.Paused != e.old.Paused || want.DryRun != e.old.DryRun || extends
+	keepsCount := e.object.Paused && e.object.PauseKeepsCount && !e.old.PauseKeepsCount
+	stops := want.Paused != e.old.Paused || want.DryRun != e.old.DryRun || extends || keepsCount
 	if stops && e.object.Paused {
-		want.PausedUntil, want.PauseReason = e.object.PausedUntil, e.object.PauseReason
+		want.PausedUntil, want.PauseReason, want.PauseKeepsCount = e.object.PausedUntil, e.object.PauseReason, e.object.PauseKeepsCount
 	}
 	return stops && apiequality.Semantic.DeepEqual(&want, e.object)
 }

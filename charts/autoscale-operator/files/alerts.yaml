@@ -161,7 +161,7 @@ groups:
     expr: |-
       max by (namespace, exported_namespace, autoscaler) (autoscale_target_replicas) == 0
       and on (namespace, exported_namespace, autoscaler) autoscale_condition{type="TargetAvailable"} == 0
-      and on (namespace, exported_namespace, autoscaler) autoscale_min_replicas == 0
+      and on (namespace, exported_namespace, autoscaler) (autoscale_min_replicas == 0 or autoscale_target_stopped_by_update)
       and on (namespace, exported_namespace, autoscaler) autoscale_autoscaler_info{mode="Active"}
     for: 15m
     labels:
@@ -169,7 +169,7 @@ groups:
     annotations:
       summary: The workload of AutoScaler {{ or $labels.exported_namespace $labels.namespace }}/{{ $labels.autoscaler }} is stopped, and does not wake when there is work.
       description: >-
-        It looks idle, but someone else scaled it to 0, possibly a deploy with replicas: 0. Scale it to 1, or
+        It is not idle: someone else scaled it to 0, possibly a deploy with replicas: 0. Scale it to 1, or
         pause the AutoScaler if it is meant to stay at 0.
       runbook_url: RUNBOOK_URL#autoscaleworkloadstopped
 

@@ -6,7 +6,8 @@
   suffix     what the names of the policies end with
   old, new   the replica count before and after the request, or -1 if a custom resource has none
   protected  the entry that protects the count from an update: at 0, only an idle workload has one
-  ignoresZero  the entry of a workload for which a 0 from an update is no stop
+  ignoresZero, idle, woken  the entries of a workload for which a 0 from an update is no stop
+  open, keep  the entries of a workload whose AutoScaler is paused or waiting; with keep, no update lowers the count
   owns       whether the entry m of managedFields owns the count, other than through /scale
   field      the name of the count as it appears in JSON, as a CEL string
 */ -}}
@@ -23,6 +24,10 @@
   "new" (printf "object%s" $count)
   "protected" (printf `"/%s" + request.name + (oldObject%s == 0 ? "@idle/" : "=")` $prefix $count)
   "ignoresZero" (printf `"/%s" + request.name + "@ignoreZero/"` $prefix)
+  "idle" (printf `"/%s" + request.name + "@idle/"` $prefix)
+  "woken" (printf `"/%s" + request.name + "@woken/"` $prefix)
+  "open" (printf `"/%s" + request.name + "@open/"` $prefix)
+  "keep" (printf `"/%s" + request.name + "@keep/"` $prefix)
   "owns" (printf `!has(m.subresource) && "f:%s" in m.?fieldsV1%s.orValue({})` (last .path) $parents)
   "field" (printf `"\"%s\":"` (last .path))) }}
 {{- end -}}
@@ -43,12 +48,20 @@ count that is missing. */ -}}
 
 {{- /* The update sets a count of 0 that is no stop. */ -}}
 {{- define "autoscale-operator.guard.ignoredZero" -}}
-{{ .new }} == 0 && {{ .old }} > 0 && {{ include "autoscale-operator.guard.hasEntry" .ignoresZero }}
+{{ .new }} == 0 && {{ .old }} > 0 &&
+({{ include "autoscale-operator.guard.hasEntry" .ignoresZero }} ||
+{{ include "autoscale-operator.guard.hasEntry" .idle }} ||
+{{ include "autoscale-operator.guard.hasEntry" .woken }})
+{{- end -}}
+
+{{- /* The command that scales the workload, up to its count. */ -}}
+{{- define "autoscale-operator.guard.scaleCommand" -}}
+"kubectl -n " + request.namespace + " scale {{ .name }}/" + request.name + " --replicas="
 {{- end -}}
 
 {{- /* How to stop a workload whose updates cannot. */ -}}
 {{- define "autoscale-operator.guard.howToStop" -}}
-"To stop it, run: kubectl -n " + request.namespace + " scale {{ .name }}/" + request.name + " --replicas=0"
+"To stop it, run: " + {{ include "autoscale-operator.guard.scaleCommand" . }} + "0"
 {{- end -}}
 
 {{- /* What kubectl apply has applied last, as an optional text. */ -}}
@@ -79,37 +92,32 @@ matchConstraints:
   expression: >-
     {{- if .preserves }}
     {{ .new }} != {{ .old }} &&
-    ({{ include "autoscale-operator.guard.changed" . }} ||
-    {{ include "autoscale-operator.guard.ignoredZero" . }}) &&
     {{- else }}
     {{- include "autoscale-operator.guard.changed" . | nindent 4 }} &&
     {{- end }}
     !has(object.metadata.deletionTimestamp) &&
     {{- include "autoscale-operator.guard.foreign" .root | nindent 4 }} &&
+    {{- if .preserves }}
+    ({{ include "autoscale-operator.guard.changed" . }} && {{ include "autoscale-operator.guard.hasEntry" .protected }} ||
+    {{- include "autoscale-operator.guard.ignoredZero" . | nindent 4 }} ||
+    {{ .new }} < {{ .old }} && {{ include "autoscale-operator.guard.hasEntry" .keep }})
+    {{- else }}
     {{- include "autoscale-operator.guard.hasEntry" .protected | nindent 4 }}
+    {{- end }}
 {{- end -}}
 
 {{- /* Puts the stored count back. A custom resource gets a JSON patch, which unlike an apply
-configuration accepts any field name and atomic parents. It has to add missing parents itself.
-At 0, the count that was asked for goes into an annotation. The operator wakes the workload to that
-count if the same deploy removes its AutoScaler. */ -}}
+configuration accepts any field name and atomic parents. It has to add missing parents itself. */ -}}
 {{- define "autoscale-operator.guard.keepCount" -}}
-{{- $annotation := "autoscale.example.com/suppressed-replicas" -}}
-mutations:
-{{- if .builtin }}
+{{- if .builtin -}}
 - patchType: ApplyConfiguration
   applyConfiguration:
     expression: >-
-      oldObject.spec.replicas > 0 ?
-      Object{spec: Object.spec{replicas: oldObject.spec.replicas}} :
-      Object{spec: Object.spec{replicas: 0}, metadata: Object.metadata{annotations: { {{- toJson $annotation }}: string({{ .new }})}}}
-{{- else }}
+      Object{spec: Object.spec{replicas: oldObject.spec.replicas}}
+{{- else -}}
 - patchType: JSONPatch
   jsonPatch:
     expression: >-
-      ({{ .old }} > 0 || {{ .new }} < 0 ? [] :
-      (has(object.metadata.annotations) ? [] : [JSONPatch{op: "add", path: "/metadata/annotations", value: {}}]) +
-      [JSONPatch{op: "add", path: "/metadata/annotations/{{ replace "/" "~1" $annotation }}", value: string({{ .new }})}]) +
       {{- $parent := list }}
       {{- range initial .path }}
       {{- $parent = append $parent . }}
@@ -176,6 +184,8 @@ spec:
   {{- include "autoscale-operator.guard.updates" . | nindent 2 }}
   matchConditions:
   {{- include "autoscale-operator.guard.foreignChange" . | nindent 2 }}
+  mutations:
+  {{- include "autoscale-operator.guard.recordCount" . | nindent 2 }}
   {{- include "autoscale-operator.guard.keepCount" . | nindent 2 }}
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -230,6 +240,7 @@ spec:
       (!{{ $applied }}.orValue({{ .field }}).contains({{ .field }}) ||
       {{ .new }} == -1 && {{ $applied }} != {{ $appliedBefore }}))
       {{- end }}
+  mutations:
   {{- include "autoscale-operator.guard.keepCount" . | nindent 2 }}
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -250,9 +261,9 @@ spec:
 ---
 {{- if $preserve }}
 # Warns clients whose count was not applied. The mutation has already replaced the count, so this
-# rule looks for its traces: the applied configuration has the field, kubectl's last one has another
-# count, or the request made its writer an owner of the field. Other updates by a writer that owned
-# the field before get no warning.
+# rule looks for its traces: the count was just recorded, the applied configuration has the field,
+# kubectl's last one has another count, or the request made its writer an owner of the field. Other
+# updates by a writer that owned the field before get no warning.
 {{- end }}
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -270,6 +281,7 @@ spec:
       {{- include "autoscale-operator.guard.foreign" .root | nindent 6 }} &&
       ({{ .new }} != {{ .old }} ?
       {{- include "autoscale-operator.guard.changed" . | nindent 6 }} :
+      {{ include "autoscale-operator.guard.justSuppressed" . }} ||
       object.metadata.?managedFields.orValue([]).exists(m,
         {{ .owns }} &&
         (m.manager == request.options.?fieldManager.orValue("") &&
@@ -297,10 +309,15 @@ spec:
       ({{ .new }} == 0 && {{ .old }} == 0 ?
       ". If this deploy removes the AutoScaler, as a rollback can, the workload then starts with the count that you applied. " +
       "Otherwise, leave {{ rest .path | join "." }} out of what you apply. " :
-      ". Leave {{ rest .path | join "." }} out of what you apply. To switch autoscaling off, delete the AutoScaler and apply again. ") +
+      ". Leave {{ rest .path | join "." }} out of what you apply. " +
+      {{- if $preserve }}
+      "If this deploy removes the AutoScaler, a higher count is then applied; for a lower one, apply again. ") +
+      {{- else }}
+      "To switch autoscaling off, delete the AutoScaler and apply again. ") +
+      {{- end }}
       ({{ .old }} == 0 ?
-      "To wake it by hand, run: kubectl -n " + request.namespace + " scale {{ .name }}/" + request.name + " --replicas=1" :
-      {{ include "autoscale-operator.guard.hasEntry" .ignoresZero }} ?
+      "To wake it by hand, run: " + {{ include "autoscale-operator.guard.scaleCommand" . }} + "1" :
+      {{ include "autoscale-operator.guard.hasEntry" .ignoresZero }} || {{ include "autoscale-operator.guard.suppressedReplicas" "object" }} == optional.of("0") ?
       {{ include "autoscale-operator.guard.howToStop" . }} + ". To scale by hand, pause the AutoScaler first" :
       "To scale by hand, " + variables.wayOut)
 ---
@@ -308,12 +325,13 @@ spec:
 {{- end }}
 {{- end -}}
 
-{{- /* Where the guard cannot keep the count, it warns of a 0 that is no stop. This is a policy of its own,
-because the one for updates may deny. */ -}}
+{{- /* Warns of an update that stops a held workload, or that lowers a count whose AutoScaler is paused or waiting.
+This is a policy of its own, because the one for updates may deny. */ -}}
 {{- define "autoscale-operator.guard.zeroPolicy" -}}
 {{- $mode := .mode }}
 {{- with .workload }}
-{{- $name := printf "%s-zero%s" .guard .suffix -}}
+{{- $name := printf "%s-zero%s" .guard .suffix }}
+{{- $leaveOut := printf "Leave %s out of what you apply. " (rest .path | join ".") -}}
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -324,19 +342,37 @@ spec:
   {{- include "autoscale-operator.guard.parameter" .root | nindent 2 }}
   {{- include "autoscale-operator.guard.updates" . | nindent 2 }}
   matchConditions:
-  - name: a-zero-that-is-no-stop
+  - name: a-lower-count-was-asked-for
     expression: >-
-      {{- include "autoscale-operator.guard.ignoredZero" . | nindent 6 }} &&
+      ({{ .new }} < {{ .old }} || {{ include "autoscale-operator.guard.justSuppressed" . }}) &&
       !has(object.metadata.deletionTimestamp) &&
-      {{- include "autoscale-operator.guard.foreign" .root | nindent 6 }}
+      {{- include "autoscale-operator.guard.foreign" .root | nindent 6 }} &&
+      ({{ .new }} == 0 && {{ .old }} > 0 && {{ include "autoscale-operator.guard.held" .key }} ||
+      {{ include "autoscale-operator.guard.hasEntry" .open }} ||
+      {{ include "autoscale-operator.guard.hasEntry" .keep }})
   variables:
   {{- include "autoscale-operator.guard.variables" .key | nindent 2 }}
+  - name: scale
+    expression: >-
+      {{ include "autoscale-operator.guard.scaleCommand" . }}
   validations:
   - expression: "false"
     messageExpression: >-
-      "AutoScaler " + variables.holder + " has scaleToZero.ignoreManifestZero, so this update does not stop " + variables.workload +
-      ": its pods are removed, and new ones start if there is work. Leave {{ rest .path | join "." }} out of what you apply. " +
-      {{ include "autoscale-operator.guard.howToStop" . }}
+      {{ .new }} == {{ .old }} ?
+      "The AutoScaler of " + variables.workload + " is paused: the replica count stays at " + string({{ .old }}) +
+      ", and the rest was applied. To change the count, run: " + variables.scale + "N" :
+      !({{ include "autoscale-operator.guard.held" .key }}) ?
+      "This update lowers the replica count of " + variables.workload + " from " + string({{ .old }}) +
+      ({{ .new }} < 0 ? "" : " to " + string({{ .new }})) + " while its AutoScaler is paused or waiting. {{ $leaveOut }}" +
+      "To restore the count, run: " + variables.scale + string({{ .old }}) :
+      {{- include "autoscale-operator.guard.ignoredZero" . | nindent 6 }} ?
+      "AutoScaler " + variables.holder +
+      ({{ include "autoscale-operator.guard.hasEntry" .ignoresZero }} ? " has scaleToZero.ignoreManifestZero" : " has just woken its workload") +
+      ", so this update does not stop " + variables.workload +
+      ": its pods are removed, and new ones start if there is work. {{ $leaveOut }}" +
+      {{ include "autoscale-operator.guard.howToStop" . }} :
+      "This update stops " + variables.workload + ", and AutoScaler " + variables.holder + " does not start it again. " +
+      "If that is a mistake, leave {{ rest .path | join "." }} out of what you apply, and run: " + variables.scale + string({{ .old }})
 ---
 {{ include "autoscale-operator.guard.binding" (dict "name" $name "mode" $mode "root" .root) }}
 {{- end }}

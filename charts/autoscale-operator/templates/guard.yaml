@@ -31,12 +31,11 @@ with the cheap parts first, because the API server evaluates all conditions of a
 {{- if $preserve }}
 {{ include "autoscale-operator.guard.preservePolicy" $workload }}
 {{ include "autoscale-operator.guard.omittedPolicy" $workload }}
+{{ include "autoscale-operator.guard.forgetPolicy" $workload }}
 {{- end }}
 {{- if ne $update "Off" }}
 {{ include "autoscale-operator.guard.updatePolicy" (dict "workload" $workload "mode" $update) }}
-{{- if not $preserve }}
 {{ include "autoscale-operator.guard.zeroPolicy" (dict "workload" $workload "mode" (ternary "Audit" "Warn" (eq $update "Audit"))) }}
-{{- end }}
 {{- end }}
 {{- end }}
 

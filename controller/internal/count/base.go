@@ -34,6 +34,19 @@ func (s *State) Owned(f *Facts, maxReplicas int32) int32 {
 	return max(f.Target.Replicas, min(owned, maxReplicas))
 }
 
+// TakesOver reports whether the AutoScaler would take charge of the workload if it got the claim now.
+func (f *Facts) TakesOver() bool {
+	heldBefore := f.Stored.Bound && f.Stored.TargetUID == f.Target.UID
+	return !heldBefore && !f.Paused()
+}
+
+// Inherit makes the predecessor's count the one to restore.
+func (s *State) Inherit(f *Facts) {
+	if f.InCharge() && f.Claim.Inherited > f.Target.Replicas {
+		s.held.observed(Count{Target: f.Target.UID, Replicas: f.Target.Replicas}, f.Claim.Inherited)
+	}
+}
+
 // OwnedWorkload returns the workload whose count the AutoScaler has owned since its last evaluation, if there is one.
 func (s *State) OwnedWorkload(f *Facts) types.UID {
 	if s.held.baseline == nil || f.Paused() || f.Stored.MayHaveBeenInactive {

@@ -43,6 +43,9 @@ type Claim struct {
 	ManagersUnknown error
 	// Zero says whose a count of 0 is, which only the binding can tell.
 	Zero ZeroKind
+	// Inherited is the count that a replica manager had set before the deploy that replaced it lowered that. It is
+	// 0 except at the takeover.
+	Inherited int32
 }
 
 // Yields reports whether the binding names this AutoScaler while another replica manager scales the workload.

@@ -22,7 +22,34 @@ func (f *Facts) Record(idle bool, c *v1alpha1.Contention) binding.Zero {
 	if idle && !f.Paused() {
 		z.WakeReplicas = f.wakeReplicas(c)
 	}
+	// The first deploy after a wake makes its tool a writer of the count, whether or not the guard has kept that.
+	woken := stored.Read(nil, f.Claim.Binding, f.Now).Binding.WokenAt
+	if !woken.IsZero() && !idle && f.Guard() == v1alpha1.GuardClosed && !f.Target.Object.SetByUpdate() {
+		z.WokenAt = woken
+	}
 	return z
+}
+
+// RecordAwake returns the record for a workload that was idle before this evaluation's write, and no longer is.
+// A wake that undoes an update's 0 gets no time, so that the next such update is a stop.
+func (f *Facts) RecordAwake(write Attempt, c *v1alpha1.Contention) binding.Zero {
+	z := f.Record(false, nil)
+	undoesUpdate := Contended(c, f.Now) && c.To == 0
+	if write.Succeeded() && f.Idle() && !undoesUpdate {
+		return z.Woken(f.Now)
+	}
+	return z
+}
+
+// PauseMode returns what the guard has to know of the AutoScaler's pause. It is empty if there is none.
+func (f *Facts) PauseMode() v1alpha1.PauseMode {
+	switch {
+	case !f.Paused():
+		return ""
+	case f.AutoScaler.Spec.PauseKeepsCount:
+		return v1alpha1.PauseKeepCount
+	}
+	return v1alpha1.PauseWarn
 }
 
 // RecordWhileYielding returns the record for an AutoScaler that leaves the count to another replica manager.

@@ -33,6 +33,9 @@ type zeroFacts struct {
 	timedPause bool
 	// fromUpdate is set if the 0 came with an update of the workload, such as a deploy.
 	fromUpdate bool
+	// expected is set if an update's 0 is probably no stop: the workload was just woken, or the update is
+	// part of the deploy that replaced its replica manager.
+	expected bool
 	// takeover is set if the AutoScaler was not in charge of the workload until now.
 	takeover bool
 	// startIdle and ignoreManifestZero are the AutoScaler's settings.
@@ -45,7 +48,7 @@ func (f zeroFacts) kind() ZeroKind {
 		return ZeroIdle
 	case f.recordedStopped:
 		return ZeroStopped
-	case f.wasRunning && f.timedPause, f.ignoreManifestZero && f.fromUpdate, f.startIdle && f.takeover:
+	case f.wasRunning && f.timedPause, f.fromUpdate && (f.ignoreManifestZero || f.expected), f.startIdle && f.takeover:
 		return ZeroIdle
 	case f.wasRunning, f.startIdle, f.ignoreManifestZero:
 		// Without a record, these settings would adopt the 0 at the next takeover or deploy.
@@ -55,7 +58,7 @@ func (f zeroFacts) kind() ZeroKind {
 }
 
 // WhoseZero tells whose a count of 0 is. The status stands in for a binding that was lost.
-func WhoseZero(a *v1alpha1.AutoScaler, t *target.Target, before stored.Record) ZeroKind {
+func WhoseZero(a *v1alpha1.AutoScaler, t *target.Target, before stored.Record, inherited int32) ZeroKind {
 	if t.Replicas != 0 {
 		return ZeroUnclaimed
 	}
@@ -71,6 +74,7 @@ func WhoseZero(a *v1alpha1.AutoScaler, t *target.Target, before stored.Record) Z
 		wasRunning:      b.Guarded == t.UID || heldBefore && ptr.Deref(before.Replicas, 0) > 0,
 		timedPause:      a.Spec.MinReplicas == 0 && before.InTimedPause,
 		fromUpdate:      t.Object.SetByUpdate(),
+		expected:        inherited > 0 || !b.WokenAt.IsZero(),
 		takeover:        isFirst || before.Yielded,
 		startIdle:       a.StartsIdle(), ignoreManifestZero: a.IgnoresManifestZero(),
 	}.kind()

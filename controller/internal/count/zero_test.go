@@ -17,6 +17,8 @@ func TestZeroKind(t *testing.T) {
 		"a deploy is none with ignoreManifestZero":              {zeroFacts{wasRunning: true, fromUpdate: true, ignoreManifestZero: true}, ZeroIdle},
 		"kubectl scale is one even with ignoreManifestZero":     {zeroFacts{wasRunning: true, ignoreManifestZero: true}, ZeroStopped},
 		"a later deploy does not end a stop":                    {zeroFacts{recordedStopped: true, fromUpdate: true, ignoreManifestZero: true}, ZeroStopped},
+		"a deploy's 0 that was to be expected is none":          {zeroFacts{wasRunning: true, fromUpdate: true, expected: true}, ZeroIdle},
+		"kubectl scale is one even then":                        {zeroFacts{wasRunning: true, expected: true}, ZeroStopped},
 		"a 0 at the takeover is nobody's":                       {zeroFacts{takeover: true}, ZeroUnclaimed},
 		"startIdle adopts it":                                   {zeroFacts{takeover: true, startIdle: true}, ZeroIdle},
 		"startIdle does not adopt a stop":                       {zeroFacts{takeover: true, startIdle: true, recordedStopped: true}, ZeroStopped},

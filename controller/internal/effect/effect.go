@@ -23,7 +23,8 @@ import (
 	"example.com/platform/autoscale-operator/scaling"
 )
 
-// patience is how long pods may be Pending, or a metric may lag behind new pods, without a report.
+// patience is how long pods may be Pending, a StatefulSet may be blocked, or a metric may lag behind new pods
+// without a report.
 const patience = time.Minute
 
 // State is what a process remembers about the effect of an AutoScaler's replicas.

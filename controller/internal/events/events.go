@@ -21,6 +21,9 @@ const (
 	Woken      = "Woken"
 	LeftAtZero = "LeftAtZero"
 
+	DeployApplied    = "DeployApplied"
+	DeployNotApplied = "DeployNotApplied"
+
 	BusyPodRemoved = "BusyPodRemoved"
 	MarkingFailed  = "MarkingFailed"
 )

@@ -10,13 +10,18 @@ import (
 	"example.com/platform/autoscale-operator/binding/workload"
 )
 
-// idleSuffix follows the key in the additional entry of an idle workload. With it, the guard keeps an
-// update of the workload from changing its count of 0.
-const idleSuffix = "@idle"
-
-// ignoreZeroSuffix follows the key in the additional entry of a workload whose count the guard keeps when an
-// update sets it to 0.
-const ignoreZeroSuffix = "@ignoreZero"
+// These follow a workload's key in the entries for its state.
+const (
+	// idleSuffix makes the guard keep an update from changing the count of 0.
+	idleSuffix = "@idle"
+	// ignoreZeroSuffix and wokenSuffix make it keep the count when an update sets it to 0. So does idleSuffix,
+	// because the entries change only after a wake.
+	ignoreZeroSuffix = "@ignoreZero"
+	wokenSuffix      = "@woken"
+	// openSuffix makes it warn of an update that lowers the count, and keepSuffix makes it keep the count then.
+	openSuffix = "@open"
+	keepSuffix = "@keep"
+)
 
 // guardName is the name of a namespace's nth ScaleGuard.
 func guardName(n int) string {
@@ -26,43 +31,48 @@ func guardName(n int) string {
 	return fmt.Sprintf("guard-%d", n)
 }
 
-// indexOf lists the closed bindings of a namespace by name, in ScaleGuards of at most limit bytes.
+// indexOf lists the entries of a namespace's bindings by name, in ScaleGuards of at most limit bytes.
 func indexOf(bindings []v1alpha1.ScaleBinding, limit int) []v1alpha1.ScaleGuardSpec {
-	var closed []*v1alpha1.ScaleBinding
+	var listed []*v1alpha1.ScaleBinding
 	for i := range bindings {
 		if entryOf(&bindings[i]) != "" {
-			closed = append(closed, &bindings[i])
+			listed = append(listed, &bindings[i])
 		}
 	}
-	slices.SortFunc(closed, func(a, b *v1alpha1.ScaleBinding) int { return cmp.Compare(a.Name, b.Name) })
+	slices.SortFunc(listed, func(a, b *v1alpha1.ScaleBinding) int { return cmp.Compare(a.Name, b.Name) })
 	var specs []v1alpha1.ScaleGuardSpec
 	var held strings.Builder
 	count := int32(0)
 	flush := func() {
-		if count > 0 {
+		if held.Len() > 0 {
 			specs = append(specs, v1alpha1.ScaleGuardSpec{Count: count, Held: "/" + held.String()})
 		}
 		held.Reset()
 		count = 0
 	}
-	for _, b := range closed {
+	for _, b := range listed {
 		entry := entryOf(b)
 		if 1+held.Len()+len(entry) > limit {
 			flush()
 		}
 		held.WriteString(entry)
-		count++
+		if b.Closed() {
+			count++
+		}
 	}
 	flush()
 	return specs
 }
 
-// entryOf returns a binding's entry; empty unless it is closed.
+// entryOf returns a binding's entries, which are empty if the guard has nothing to do for it.
 func entryOf(b *v1alpha1.ScaleBinding) string {
-	if b.DecodeError != "" || !b.Closed() || b.Spec.OwnerRef == nil {
+	if b.DecodeError != "" || b.Free() || b.Spec.OwnerRef == nil {
 		return ""
 	}
 	key := string(workload.KeyOf(b.Spec.TargetRef))
+	if !b.Closed() {
+		return openEntryOf(b, key)
+	}
 	entry := v1alpha1.HeldEntry(key, b.Spec.OwnerRef.Name)
 	if p := b.Spec.Predecessor; p != nil {
 		entry += key + "<" + p.Resource + ":" + p.Name + "/"
@@ -73,7 +83,23 @@ func entryOf(b *v1alpha1.ScaleBinding) string {
 	if b.Spec.IgnoreManifestZero {
 		entry += key + ignoreZeroSuffix + "/"
 	}
+	if b.Spec.WokenAt != nil {
+		entry += key + wokenSuffix + "/"
+	}
 	return entry
+}
+
+// openEntryOf returns the entries of a binding whose owner is paused or leaves the count to another replica manager.
+func openEntryOf(b *v1alpha1.ScaleBinding, key string) string {
+	switch {
+	case b.Spec.Pause == v1alpha1.PauseKeepCount:
+		return key + keepSuffix + "/"
+	case b.Spec.Pause != "" && b.Spec.IgnoreManifestZero:
+		return key + openSuffix + "/" + key + ignoreZeroSuffix + "/"
+	case b.Spec.Pause != "", b.Phase() == v1alpha1.PhaseContended:
+		return key + openSuffix + "/"
+	}
+	return ""
 }
 
 // indexChange has the writes that bring a namespace's ScaleGuards up to date.
@@ -112,7 +138,7 @@ func changeTo(specs []v1alpha1.ScaleGuardSpec, namespace string, stored []v1alph
 			c.remove = append(c.remove, stored[i])
 		}
 	}
-	if wanted, now := entries(specs, stored); wanted >= now {
+	if wanted, now := sizes(specs, stored); wanted >= now {
 		// Entries move to later ScaleGuards, which are written first so that none is missing.
 		slices.Reverse(c.write)
 	}
@@ -120,8 +146,8 @@ func changeTo(specs []v1alpha1.ScaleGuardSpec, namespace string, stored []v1alph
 	return c
 }
 
-// opens reports whether a stored entry is not wanted any more. The entry of a workload that has woken
-// up has no effect above 0, so its removal can wait and leaves the burst to pauses.
+// opens reports whether a stored entry is not wanted any more. The entries that follow a wake or only
+// cause a warning hardly hinder anybody, so their removal can wait and leaves the burst to pauses.
 func opens(specs []v1alpha1.ScaleGuardSpec, stored []v1alpha1.ScaleGuard) bool {
 	wanted := map[string]bool{"": true} // what is before the first "/" and after the last
 	for _, spec := range specs {
@@ -131,7 +157,8 @@ func opens(specs []v1alpha1.ScaleGuardSpec, stored []v1alpha1.ScaleGuard) bool {
 	}
 	for i := range stored {
 		for entry := range strings.SplitSeq(stored[i].Spec.Held, "/") {
-			if !wanted[entry] && !strings.HasSuffix(entry, idleSuffix) {
+			canWait := strings.HasSuffix(entry, idleSuffix) || strings.HasSuffix(entry, wokenSuffix) || strings.HasSuffix(entry, openSuffix)
+			if !wanted[entry] && !canWait {
 				return true
 			}
 		}
@@ -139,13 +166,13 @@ func opens(specs []v1alpha1.ScaleGuardSpec, stored []v1alpha1.ScaleGuard) bool {
 	return false
 }
 
-// entries counts the entries of ScaleGuards.
-func entries(specs []v1alpha1.ScaleGuardSpec, stored []v1alpha1.ScaleGuard) (wanted, now int32) {
+// sizes adds up the lengths of the ScaleGuards' entries.
+func sizes(specs []v1alpha1.ScaleGuardSpec, stored []v1alpha1.ScaleGuard) (wanted, now int) {
 	for i := range specs {
-		wanted += specs[i].Count
+		wanted += len(specs[i].Held)
 	}
 	for i := range stored {
-		now += stored[i].Spec.Count
+		now += len(stored[i].Spec.Held)
 	}
 	return wanted, now
 }

@@ -40,6 +40,14 @@ func (o *Owner) Claim(ctx context.Context, f count.Facts, contention *v1alpha1.C
 	default:
 		c.Ownership = new(binding.OwnershipOf(c.Binding))
 	}
+	if c.Binding != nil {
+		// The end of a pause is recorded last, when the guard has closed again.
+		resumed, err := o.Arbiter.SetPause(ctx, c.Binding, f.PauseMode())
+		if err != nil {
+			return c, 0, err
+		}
+		c.Binding = resumed
+	}
 	c.Checked, c.Err = true, err
 	return c, 0, nil //nolint:nilerr // a lost claim is a fact of the evaluation
 }
@@ -50,10 +58,13 @@ func (o *Owner) confirm(ctx context.Context, f *count.Facts, contention *v1alpha
 	if c.Binding, err = o.ownBinding(ctx, f); err != nil {
 		return err
 	}
-	c.Zero = count.WhoseZero(f.AutoScaler, &f.Target, stored.Read(f.AutoScaler, c.Binding, f.Now))
-	if f.Paused() && c.Binding.Closed() {
+	if f.TakesOver() && o.Arbiter.Departed != nil && o.Arbiter.Departed(f.AutoScaler.Namespace, string(f.Target.Key)) != nil {
+		c.Inherited = o.Lowered(f.Target.UID)
+	}
+	c.Zero = count.WhoseZero(f.AutoScaler, &f.Target, stored.Read(f.AutoScaler, c.Binding, f.Now), c.Inherited)
+	if f.Paused() {
 		// Before anything can fail, so that the user can scale by hand.
-		if c.Binding, err = o.Arbiter.Update(ctx, c.Binding, c.Binding.Phase(), v1alpha1.GuardOpen, ""); err != nil {
+		if c.Binding, err = o.Arbiter.SetPause(ctx, c.Binding, f.PauseMode()); err != nil {
 			return err
 		}
 	}

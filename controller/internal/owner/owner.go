@@ -13,6 +13,7 @@ import (
 	"context"
 	"time"
 
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -44,6 +45,8 @@ type Owner struct {
 	Clock     clock.PassiveClock
 	// Locks keep a scale write and a change of the owner of the same workload apart.
 	Locks *keylock.Locks
+	// Lowered returns a workload's count before a recent deploy lowered it, or 0.
+	Lowered func(types.UID) int32
 	// BeforeRelease is called with an abandoned binding, under its lock.
 	BeforeRelease func(context.Context, *v1alpha1.ScaleBinding)
 }

@@ -21,7 +21,7 @@ func (o *Owner) Settle(ctx context.Context, f count.Facts, contention *v1alpha1.
 	case f.Target.Missing != "":
 		err = o.openGuard(ctx, &f, v1alpha1.PhaseOrphaned, fmt.Sprintf("there is no %s to own", f.Target.Key.Kind()))
 	case f.Claim.Yields() && f.Target.Replicas > 0:
-		err = o.clearIdle(ctx, &f, write)
+		err = o.clearIdle(ctx, &f, contention, write)
 	case f.Claim.Yields():
 		err = o.wakeForManager(ctx, &f)
 	case f.Claim.Ownership != nil:
@@ -39,7 +39,7 @@ func (o *Owner) SettleInvalid(ctx context.Context, f count.Facts) error {
 }
 
 func (o *Owner) hold(ctx context.Context, f *count.Facts, contention *v1alpha1.Contention, write count.Attempt) error {
-	if err := o.clearIdle(ctx, f, write); err != nil {
+	if err := o.clearIdle(ctx, f, contention, write); err != nil {
 		return err
 	}
 	phase, reason := v1alpha1.PhaseHeld, "no other writer changes the replica count any more"
@@ -69,6 +69,9 @@ func (o *Owner) openGuard(ctx context.Context, f *count.Facts, phase v1alpha1.Sc
 		if b, err = o.Arbiter.SetZero(ctx, b, zero); err != nil {
 			return err
 		}
+		if b, err = o.Arbiter.SetPause(ctx, b, f.PauseMode()); err != nil {
+			return err
+		}
 		if _, err := o.Arbiter.Update(ctx, b, cmp.Or(phase, b.Phase()), v1alpha1.GuardOpen, reason); err != nil {
 			return err
 		}
@@ -78,7 +81,7 @@ func (o *Owner) openGuard(ctx context.Context, f *count.Facts, phase v1alpha1.Sc
 
 // clearIdle removes "idle" from the binding of a workload that is awake or stopped. It reads the count
 // live first, because a cache that has yet to see our 0 would turn that into a person's.
-func (o *Owner) clearIdle(ctx context.Context, f *count.Facts, write count.Attempt) error {
+func (o *Owner) clearIdle(ctx context.Context, f *count.Facts, contention *v1alpha1.Contention, write count.Attempt) error {
 	if !f.Claim.Binding.Spec.Idle || f.IdleAfter(write) || write.Err != nil {
 		return nil //nolint:nilerr // a write of 0 may have succeeded although it reported an error
 	}
@@ -91,5 +94,5 @@ func (o *Owner) clearIdle(ctx context.Context, f *count.Facts, write count.Attem
 			return nil
 		}
 	}
-	return o.record(ctx, &f.Claim, f.Record(false, nil))
+	return o.record(ctx, &f.Claim, f.RecordAwake(write, contention))
 }

@@ -24,7 +24,7 @@ func (o *Owner) wakeForManager(ctx context.Context, f *count.Facts) error {
 		return nil
 	}
 	defer o.Locks.Lock(f.Target.BindingName())()
-	woken, err := o.wake(ctx, f.Claim.Binding)
+	woken, err := o.wake(ctx, f.Claim.Binding, f.Claim.Binding.Spec.WakeReplicas)
 	if woken == 0 {
 		return err
 	}
@@ -32,20 +32,28 @@ func (o *Owner) wakeForManager(ctx context.Context, f *count.Facts) error {
 	return o.record(ctx, &f.Claim, f.Record(false, nil))
 }
 
-// wake scales a binding's workload up from 0, and returns the count that it wrote. It writes nothing if the
-// workload runs, or if it or its namespace is being deleted. The caller holds the binding's lock.
-func (o *Owner) wake(ctx context.Context, b *v1alpha1.ScaleBinding) (int32, error) {
+// wake scales a binding's workload from 0 to the count of its last deploy, or else to the given one, and returns
+// the count that it wrote. It writes nothing if the workload runs, or if it or its namespace is being deleted.
+// The caller holds the binding's lock.
+func (o *Owner) wake(ctx context.Context, b *v1alpha1.ScaleBinding, awake int32) (int32, error) {
 	w, err := WorkloadOf(ctx, o.Arbiter.Live, o.Kinds, b)
 	if w == nil || !w.HasReplicas || w.Replicas > 0 || w.GetDeletionTimestamp() != nil || o.isTerminating(ctx, b.Namespace) {
 		return 0, err
 	}
-	replicas := max(1, min(cmp.Or(w.Suppressed(), b.Spec.WakeReplicas), o.Limits.MaxReplicas))
+	replicas := max(1, min(cmp.Or(w.Suppressed(), awake), o.Limits.MaxReplicas))
 	if err := o.write(ctx, binding.OwnershipOf(b), w.Kind, w.Scale(), replicas).Err; err != nil {
 		return 0, fmt.Errorf("waking idle %s: %w", w.Key().Describe(), err)
 	}
 	log.FromContext(ctx).Info("woke an idle workload that its AutoScaler no longer scales", "target", string(w.Key()), "replicas", replicas)
-	o.Events.Eventf(w.Object, nil, corev1.EventTypeNormal, events.Woken, events.ActionScale,
-		"scaled from 0 to %d, because it was idle and AutoScaler %s no longer scales it", replicas, b.Spec.OwnerRef.Name)
+	owner := "its AutoScaler"
+	if b.Spec.OwnerRef != nil {
+		owner = "AutoScaler " + b.Spec.OwnerRef.Name
+	}
+	note := fmt.Sprintf("scaled from 0 to %d, because it was idle and %s no longer scales it", replicas, owner)
+	if deployed, _ := count.DeployedZero(w); deployed {
+		note += "; the 0 of the last deploy may not have been meant as a stop, so to stop it, deploy again or use kubectl scale"
+	}
+	events.Record(o.Events, w.Object, events.Event{Type: corev1.EventTypeNormal, Reason: events.Woken, Action: events.ActionScale, Note: note})
 	return replicas, nil
 }
 

@@ -37,6 +37,8 @@ type Reconciler struct {
 	Workloads *workload.Cache
 	Arbiter   *binding.Arbiter
 	Clock     clock.PassiveClock
+	// FinishDeploy is [owner.Owner.FinishDeploy]. It may be nil.
+	FinishDeploy func(ctx context.Context, b *v1alpha1.ScaleBinding, released time.Time) (time.Duration, error)
 }
 
 // Reconcile deletes a binding when that is due. One that was claimed meanwhile has another
@@ -59,7 +61,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, err
 	}
 	if w != nil {
-		return ctrl.Result{}, r.clearRecord(ctx, &b, w) // a start or the deletion of the workload queues it again
+		return r.tend(ctx, &b, w) // a start or the deletion of the workload queues it again
 	}
 	if wait := Period - r.Clock.Since(r.freeSince(&b)); wait > 0 {
 		return ctrl.Result{RequeueAfter: min(wait, Period)}, nil
@@ -72,6 +74,15 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		log.FromContext(ctx).Info("deleted a free ScaleBinding without a workload", "epoch", b.Spec.Epoch)
 	}
 	return ctrl.Result{}, client.IgnoreNotFound(err)
+}
+
+// tend does what is left to do for a free binding whose workload exists.
+func (r *Reconciler) tend(ctx context.Context, b *v1alpha1.ScaleBinding, cached *workload.Workload) (ctrl.Result, error) {
+	if err := r.clearRecord(ctx, b, cached); err != nil || r.FinishDeploy == nil {
+		return ctrl.Result{}, err
+	}
+	wait, err := r.FinishDeploy(ctx, b, r.freeSince(b))
+	return ctrl.Result{RequeueAfter: wait}, err
 }
 
 // clearRecord removes what a free binding says about a count of 0 once its workload runs, because a later 0

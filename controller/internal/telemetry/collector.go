@@ -35,6 +35,8 @@ var (
 		"The last count that this AutoScaler wrote.")
 	descTarget = autoScalerDesc("autoscale_target_replicas",
 		"The workload's replica count.")
+	descStoppedByUpdate = autoScalerDesc("autoscale_target_stopped_by_update",
+		"1 while the workload is stopped and an update, such as a deploy, has set its 0. Absent otherwise.")
 	descReady = autoScalerDesc("autoscale_ready_replicas",
 		"The workload's ready pods.")
 	descMin = autoScalerDesc("autoscale_min_replicas",
@@ -60,7 +62,7 @@ var (
 // Describe names every metric.
 func (t *Telemetry) Describe(ch chan<- *prometheus.Desc) {
 	for _, desc := range []*prometheus.Desc{
-		descInfo, descRecommended, descForecast, descDesired, descApplied, descTarget, descReady, descMin, descMax,
+		descInfo, descRecommended, descForecast, descDesired, descApplied, descTarget, descStoppedByUpdate, descReady, descMin, descMax,
 		descShadow, descDivergence, descCovered, descContention, descCondition, descAutoScalers, descLeader,
 	} {
 		ch <- desc
@@ -162,6 +164,9 @@ func (t *Telemetry) collectAutoScaler(ch chan<- prometheus.Metric, a *v1alpha1.A
 	exportKnown(descCovered, d.covered)
 	if w, found := t.workloadOf(a); found {
 		export(descTarget, float64(w.Replicas))
+		if w.Replicas == 0 && !s.Idle && w.SetByUpdate() {
+			export(descStoppedByUpdate, 1)
+		}
 		exportKnown(descReady, readyReplicas(w, s))
 		if shadow := s.Shadow; a.Spec.DryRun && shadow != nil && shadow.TargetUID == w.GetUID() {
 			export(descShadow, float64(shadow.Replicas))

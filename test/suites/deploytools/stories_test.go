@@ -7,10 +7,14 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	autoscalingv1 "k8s.io/api/autoscaling/v1"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	"k8s.io/apimachinery/pkg/api/meta"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/test/env/binaries"
 )
 
 func renameWithWait(r *release) {
@@ -65,6 +69,39 @@ func fromHPA(r *release) {
 	r.awaitEvaluated("web")
 	assert.Equal(r, int32(demanded), r.replicas())
 	assert.Equal(r, writes, r.scaleWrites(), "the handover must not scale")
+}
+
+// fromHPAWithCount is the upgrade of a chart that sets a count when its HPA is switched off. There is no load, so
+// only the HPA's count can bring the replicas back.
+func fromHPAWithCount(r *release, count string) {
+	r.upgrade("hpa=web")
+	r.scaleAsHPA()
+	values := []string{"autoscaler=web", "claimPolicy=Wait", "profile=" + noWork, count}
+	if tool == binaries.Helm4 {
+		values = append(values, "--force-conflicts")
+	}
+
+	r.upgrade(values...)
+
+	r.awaitHeldBy("web", v1alpha1.GuardClosed)
+	r.awaitScaled()
+}
+
+func rollbackToCount(r *release) {
+	r.upgrade("replicas=6")
+	r.upgrade("autoscaler=web")
+	r.awaitHeldBy("web", v1alpha1.GuardClosed)
+	scale := &autoscalingv1.Scale{Spec: autoscalingv1.ScaleSpec{Replicas: demanded}}
+	require.NoError(r, r.As(r, r.Operator).SubResource("scale").Update(r.Context(), r.deployment(), client.WithSubResourceBody(scale), client.FieldOwner(binding.FieldManager)))
+	args := []string{"rollback", "shop", "1", "--namespace=" + r.namespace}
+	if tool == binaries.Helm4 {
+		args = append(args, "--force-conflicts")
+	}
+
+	_, err := helm(r.T, r.Kubeconfig(), args...)
+
+	require.NoError(r, err)
+	r.requireReleased("1", 6)
 }
 
 func rollbackToHPA(r *release) {

@@ -211,8 +211,36 @@ func TestGuardOfKinds(t *testing.T) {
 		require.Zero(g, g.count())
 		require.NoError(g, g.setCount(u, "4"))
 		assert.Equal(g, int32(4), g.count())
-		assert.Empty(g, u.Warnings())
+		warnings := u.Warnings()
+		require.Len(g, warnings, 1)
+		assert.Contains(g, warnings[0], "This update stops "+g.kind.Kind+" "+g.namespace+"/web, and AutoScaler scaler does not start it again")
 	})
+
+	eachKind(t, "warns of a 0 right after a wake, and keeps the count if it can", func(g *guarded) {
+		g.create(g.object(3))
+		g.holdWith(g.entry("@woken"))
+		u := g.as(deployer)
+		require.NoError(g, g.setCount(u, "0"))
+		assert.Equal(g, canPreserve(), g.count() == 3)
+		assert.Contains(g, strings.Join(u.Warnings(), "\n"), "To stop it, run: kubectl")
+	})
+
+	for entry, keeps := range map[string]bool{"@open": false, "@keep": canPreserve()} {
+		eachKind(t, "warns of a lower count during a pause with the entry "+entry, func(g *guarded) {
+			g.create(g.object(9), g.scaleGuard("guard", g.entry(entry)))
+			u, probe := g.as(deployer), g.object(2)
+			require.Eventually(g, func() bool {
+				return u.Apply(g.Context(), client.ApplyConfigurationFromUnstructured(probe.DeepCopy()), client.FieldOwner("probe"), client.ForceOwnership, client.DryRunAll) == nil &&
+					len(u.Warnings()) > 0
+			}, waitTimeout, waitInterval)
+			u = g.as(deployer)
+			require.NoError(g, g.setCount(u, "2"))
+			assert.Equal(g, keeps, g.count() == 9)
+			assert.Contains(g, strings.Join(u.Warnings(), "\n"), "is paused")
+			require.NoError(g, g.scale(u, 1))
+			assert.Equal(g, int32(1), g.count())
+		})
+	}
 
 	eachKind(t, "rejects a new HPA, but admits the predecessor with a warning", func(g *guarded) {
 		g.holdWith(g.entry("<hpa:old"))
@@ -332,6 +360,25 @@ func testPreservedCounts(t *testing.T) {
 		}
 		assert.NotContains(g, g.mustDeploy("4", -1, flags...), "Warning")
 		assert.Equal(g, int32(7), g.count())
+	})
+
+	eachApply(t, "records the count of the last deploy", func(g *guarded, flags []string) {
+		g.mustDeploy("1", 3, flags...)
+		g.holdWith()
+		began := time.Now().Truncate(time.Second)
+		for _, replicas := range []int32{6, 6, 2} {
+			g.mustDeploy("2", replicas, flags...)
+			asked, at, found := g.view().SuppressedUpdate()
+			require.True(g, found)
+			assert.Equal(g, replicas, asked)
+			assert.WithinRange(g, at, began, time.Now())
+		}
+		g.mustKubectl("annotate", g.kind.GroupResource().String()+"/web", "note=no deploy")
+		_, _, found := g.view().SuppressedUpdate()
+		assert.True(g, found, "an update of the metadata keeps the record")
+		g.mustDeploy("3", 3, flags...)
+		_, _, found = g.view().SuppressedUpdate()
+		assert.False(g, found, "a deploy that is applied whole removes it")
 	})
 
 	eachApply(t, "keeps a count that is left out even if it is not held", func(g *guarded, flags []string) {

@@ -65,18 +65,31 @@ func TestAStatusIsNotWrittenAtEveryPoll(t *testing.T) {
 }
 
 func TestADayOfNoisyLoadCausesAtMostOneStatusWriteInFiveMinutes(t *testing.T) {
-	h := newHarness(t)
-	h.manage(60, h.autoscaler().Bounds(2, 100).Window(300))
-	noise := rand.New(rand.NewPCG(2026, 0))
-	const day = 24 * time.Hour
-	for range day / pollInterval {
-		h.metrics.Value(6000 * (1 + 0.03*noise.NormFloat64()))
-		h.advance(pollInterval)
-		_, err := h.reconcile("web")
-		require.NoError(t, err)
+	normal := func(r *rand.Rand) float64 { return 0.03 * r.NormFloat64() }
+	within15Percent := func(r *rand.Rand) float64 { return 0.3*r.Float64() - 0.15 }
+	for name, tc := range map[string]struct {
+		noise       func(*rand.Rand) float64
+		maxReplicas int32
+		length      time.Duration
+	}{
+		"with a little noise":                         {normal, 100, 24 * time.Hour},
+		"with noise of 15 percent":                    {within15Percent, 100, 3 * time.Hour},
+		"with noise of 15 percent around the maximum": {within15Percent, 60, 3 * time.Hour},
+	} {
+		t.Run(name, func(t *testing.T) {
+			h := newHarness(t)
+			h.manage(60, h.autoscaler().Bounds(2, tc.maxReplicas).Window(300))
+			random := rand.New(rand.NewPCG(2026, 0))
+			for range tc.length / pollInterval {
+				h.metrics.Value(6000 * (1 + tc.noise(random)))
+				h.advance(pollInterval)
+				_, err := h.reconcile("web")
+				require.NoError(t, err)
+			}
+			t.Logf("%d status writes, %d scale writes", h.statusWrites.Load(), h.scaleWrites.Load())
+			assert.LessOrEqual(t, h.statusWrites.Load()-h.scaleWrites.Load(), int32(tc.length/(5*time.Minute)), "status writes without a scale write")
+		})
 	}
-	t.Logf("%d status writes, %d scale writes", h.statusWrites.Load(), h.scaleWrites.Load())
-	assert.LessOrEqual(t, h.statusWrites.Load()-h.scaleWrites.Load(), int32(day/(5*time.Minute)), "status writes without a scale write")
 }
 
 // Helm 4 fails a release whose Deployment changes at the moment when its wait ends.

@@ -365,6 +365,7 @@ func TestIgnoreManifestZero(t *testing.T) {
 		})
 		t.Run("is needed, or a deploy stops the workload, "+mode, func(t *testing.T) {
 			h := deployed(t, false)
+			h.pollFor(time.Minute + pollInterval) // until then, the 0 could be an outdated copy
 			h.closeGuard()
 			h.mustApply(0, flags...)
 			h.requireStaysStopped()

@@ -40,6 +40,7 @@ const (
 	afterGap
 	restoresCount
 	wakesOnLeaving
+	finishesDeploy
 	wakesInDoubt
 	rolloutHolds
 	rolloutRaises
@@ -60,7 +61,7 @@ const (
 
 // excuses has each excuse with the page below docs/ and the words that permit it.
 var excuses = [excuseLimit]struct{ name, page, sentence string }{
-	noAutoScaler:      {"no AutoScaler is in charge", "concepts/ownership.md", "The count stays as it is, except that an idle workload"},
+	noAutoScaler:      {"no AutoScaler is in charge", "concepts/ownership.md", "The count stays as it is, unless the workload is idle"},
 	takingOver:        {"the AutoScaler has not taken over yet", "conditions.md", "The AutoScaler does not own the replica count."},
 	beingChanged:      {"a person is changing the objects", "conditions.md", "The workload changed between the decision and the write, so the decision was discarded."},
 	isPaused:          {"the AutoScaler is paused", "conditions.md", "The AutoScaler computes recommendations but does not scale."},
@@ -85,6 +86,7 @@ var excuses = [excuseLimit]struct{ name, page, sentence string }{
 	afterGap:          {"the metric has just come back", "concepts/policy.md", "a scale-down also needs a minute of valid samples"},
 	restoresCount:     {"an earlier count is restored", "concepts/policy.md", "If another writer lowers the count, the operator restores it without step limits."},
 	wakesOnLeaving:    {"an abandoned workload is woken", "tasks/scale-to-zero.md", "So the operator wakes an idle workload when its AutoScaler is deleted"},
+	finishesDeploy:    {"a deploy that removed the AutoScaler gets its count", "concepts/guard.md", "the operator applies that count if it is higher than the current one"},
 	wakesInDoubt:      {"a missing sample wakes the workload", "conditions.md", "A metric that can wake the workload is not valid, so the workload is woken or kept awake."},
 	rolloutHolds:      {"a rollout holds the count", "concepts/policy.md", "only a lowered maximum or a manual stop lowers the count"},
 	rolloutRaises:     {"a stalled rollout raises the count", "concepts/policy.md", "the count is raised so that the old revision gets more"},

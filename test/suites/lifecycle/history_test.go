@@ -64,7 +64,9 @@ type moment struct {
 	// image and defect are those of the latest release.
 	image  string
 	defect defect
-	shown  shown
+	// asked is the count in that release's manifest.
+	asked int32
+	shown shown
 	// count is the latest of the changes.
 	count int32
 	// scaler is what is in charge, with its bounds.
@@ -179,6 +181,8 @@ type step struct {
 	began time.Time
 	// before and after are the workload's versions around it.
 	before, after int64
+	// deploys is set if it applied a manifest.
+	deploys bool
 	// zero is the meaning of a 0 that this step wrote.
 	zero zero
 	// blurs lists the meanings of an earlier 0 that are ambiguous after this step.

@@ -88,7 +88,7 @@ func (p *person) take(ctx context.Context, e event) {
 	p.carryOut(ctx, s, &before)
 	p.retry(ctx, s, func() (err error) { after, err = p.look(ctx); return err })
 	s.before, s.after = before.version, after.version
-	if s.zero == stopped && p.mayPassForIdle(&before, &after) {
+	if s.zero == stopped && (p.mayPassForIdle(&before, &after) || s.deploys && p.wasJustWoken(s.began)) {
 		s.zero = ambiguous
 	}
 	p.record(func(h *history) { h.steps = append(h.steps, *s) })
@@ -120,6 +120,23 @@ func (p *person) mayPassForIdle(before, after *view) bool {
 	// The operator needs a moment, and working writes, to notice that a workload is awake.
 	isMarked := before.binding.Spec.Idle || after.binding.Spec.Idle
 	return isMarked && (before.scaler == autoScaler || !p.calmFor(podsKnownAfter))
+}
+
+// wasJustWoken reports whether the manual says that a deploy's 0 may be taken for a copy of the idle count.
+func (p *person) wasJustWoken(at time.Time) (woken bool) {
+	p.record(func(h *history) {
+		woken = slices.ContainsFunc(h.changes, func(c change) bool { return c.from == 0 && at.Sub(c.wall) <= time.Minute+pollInterval })
+	})
+	return woken
+}
+
+// mayInherit reports whether a new AutoScaler may take the count for part of the deploy that replaced an HPA.
+func (p *person) mayInherit() (byDeploy bool) {
+	version := p.lastChange()
+	p.record(func(h *history) {
+		byDeploy = slices.ContainsFunc(h.steps, func(s step) bool { return s.deploys && s.before < version && version <= s.after })
+	})
+	return byDeploy && slices.ContainsFunc(p.revisions, func(r revision) bool { return r.scaler == hpa })
 }
 
 // adoptsZero reports whether an AutoScaler with this minimum is told to wake a 0 that it finds.
@@ -232,7 +249,7 @@ func (p *person) deploy(ctx context.Context, s *step, v *view, next revision) {
 	if changesScaler {
 		s.blurs = p.blurredByChange(v, next)
 	}
-	s.zero = p.zeroOfDeploy(s, v, next, changesScaler)
+	s.deploys, s.zero = true, p.zeroOfDeploy(s, v, next, changesScaler)
 	if next.replicas == 0 && p.ignoresZero && !v.showsStop() {
 		s.blurs = append(s.blurs, stopped)
 	}
@@ -283,7 +300,7 @@ func (p *person) blurredByChange(v *view, next revision) []zero {
 	if v.scaler == autoScaler && knownAsPaused || next.scaler != autoScaler && next.replicas == 0 {
 		blurs = append(blurs, idle)
 	}
-	if next.scaler == autoScaler && p.adoptsZero(next.bounds.low) && p.knownStop != p.lastChange() {
+	if next.scaler == autoScaler && (p.adoptsZero(next.bounds.low) || p.mayInherit()) && p.knownStop != p.lastChange() {
 		blurs = append(blurs, stopped)
 	}
 	return blurs

@@ -284,7 +284,7 @@ func (s *service) observe(ctx context.Context, now instant, pods []*corev1.Pod) 
 	s.record(func(h *history) {
 		m.image = "web:0"
 		if s.kind.rolls() {
-			m.image, m.defect = fmt.Sprint("web:", s.deployed.image), s.deployed.defect
+			m.image, m.defect, m.asked = fmt.Sprint("web:", s.deployed.image), s.deployed.defect, s.deployed.replicas
 		}
 		m.count = h.count()
 		m.acting, s.acted = s.acting || s.acted, false

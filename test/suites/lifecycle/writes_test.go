@@ -56,7 +56,13 @@ func (j judge) interferes(c change) bool {
 		return false
 	}
 	isLeft := j.lately(0, c.instant, func(m *moment) bool { return m.scaler != autoScaler })
-	return !j.accepts(wakesOnLeaving.when(c.from == 0 && isLeft))
+	return !j.accepts(cmp.Or(wakesOnLeaving.when(c.from == 0 && isLeft), finishesDeploy.when(j.finishesDeploy(c))))
+}
+
+// finishesDeploy reports whether a write raises the count to the manifest's, when no AutoScaler is in charge any more.
+func (j judge) finishesDeploy(c change) bool {
+	return c.to > c.from && j.lately(pollInterval, c.instant, func(m *moment) bool { return m.asked == c.to }) &&
+		j.lately(pollInterval, c.instant, func(m *moment) bool { return m.scaler != autoScaler || m.acting })
 }
 
 // leftBy returns how many of the pods that work at a moment remain after a scale-down. Under a broken release
@@ -155,6 +161,7 @@ func (j judge) addsUnneededPods(c change, earlier []change) (enough int32, excee
 		oldSample.when(c.to <= (demand*most+fewest-1)/fewest),
 		restoresCount.when(slices.ContainsFunc(earlier, func(e change) bool { return e.to >= c.to })),
 		wakesOnLeaving.when(c.from == 0),
+		finishesDeploy.when(j.finishesDeploy(c)),
 		invisiblePods.when(j.kind == opaqueKind && c.wall.Sub(j.lastRiseTo(c.from, earlier).wall) >= opaqueWarmup-pollInterval),
 		rolloutRaises.when(j.kind == deployment && c.to <= 2*enough && j.lately(podsKnownAfter, c.instant, (*moment).rolloutWaits)),
 	))

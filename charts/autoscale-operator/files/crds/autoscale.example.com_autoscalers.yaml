@@ -1258,6 +1258,12 @@ spec:
                 maximum: 100000
                 minimum: 0
                 type: integer
+              pauseKeepsCount:
+                description: |-
+                  pauseKeepsCount keeps deploys from lowering the replica count during the pause, while kubectl scale
+                  still works. "kubectl autoscaler pause --replicas" sets it. Before Kubernetes 1.36, such a deploy
+                  only gets a warning.
+                type: boolean
               pauseReason:
                 description: pauseReason is a note of at most 256 characters that
                   the conditions show during the pause.

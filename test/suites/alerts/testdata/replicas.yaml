@@ -453,6 +453,16 @@ tests:
     values: '0x40'
   - series: 'autoscale_min_replicas{namespace="shop", autoscaler="always-on", pod="a"}'
     values: '2x40'
+  - series: 'autoscale_autoscaler_info{namespace="shop", autoscaler="deployed", deployment="deployed", mode="Active", pod="a"}'
+    values: '1x40'
+  - series: 'autoscale_target_replicas{namespace="shop", autoscaler="deployed", pod="a"}'
+    values: '5x3 0x36'
+  - series: 'autoscale_target_stopped_by_update{namespace="shop", autoscaler="deployed", pod="a"}'
+    values: '_x4 1x36'
+  - series: 'autoscale_condition{namespace="shop", autoscaler="deployed", type="TargetAvailable", pod="a"}'
+    values: '1x3 0x36'
+  - series: 'autoscale_min_replicas{namespace="shop", autoscaler="deployed", pod="a"}'
+    values: '2x40'
   alert_rule_test:
   - eval_time: 18m
     alertname: AutoscaleWorkloadStopped
@@ -463,7 +473,12 @@ tests:
     - exp_labels: {namespace: shop, autoscaler: web, severity: warning}
       exp_annotations:
         summary: The workload of AutoScaler shop/web is stopped, and does not wake when there is work.
-        description: 'It looks idle, but someone else scaled it to 0, possibly a deploy with replicas: 0. Scale it to 1, or pause the AutoScaler if it is meant to stay at 0.'
+        description: 'It is not idle: someone else scaled it to 0, possibly a deploy with replicas: 0. Scale it to 1, or pause the AutoScaler if it is meant to stay at 0.'
+        runbook_url: RUNBOOK_URL#autoscaleworkloadstopped
+    - exp_labels: {namespace: shop, autoscaler: deployed, severity: warning}
+      exp_annotations:
+        summary: The workload of AutoScaler shop/deployed is stopped, and does not wake when there is work.
+        description: 'It is not idle: someone else scaled it to 0, possibly a deploy with replicas: 0. Scale it to 1, or pause the AutoScaler if it is meant to stay at 0.'
         runbook_url: RUNBOOK_URL#autoscaleworkloadstopped
 - name: the first sample of a metric never arrives
   input_series:

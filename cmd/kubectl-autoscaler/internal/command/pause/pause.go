@@ -26,7 +26,10 @@ const pauseLong = `Stop an AutoScaler from changing the replica count, and let o
 The AutoScaler keeps its claim and continues to compute recommendations. An idle workload
 does not wake during a pause, even if the AutoScaler is deleted or an HPA takes over. The
 pause lasts until you resume, or for the time given with --for. Pausing again replaces both
-the end time and the reason.`
+the end time and the reason.
+
+After --replicas, deploys cannot lower the count until the pause ends, but kubectl scale can.
+Before Kubernetes 1.36, such a deploy only gets a warning.`
 
 const pauseExample = `  # Run 12 replicas for the next two hours
   kubectl autoscaler pause web --for 2h --replicas 12 --reason "INC-4711"
@@ -54,7 +57,7 @@ func Command(streams cli.Streams) *cobra.Command {
 	o.addTo(c)
 	c.Flags().Var(&o.length, "for", "End the pause after this time, for example 90m, 2h or 1d. By default, it lasts until you resume.")
 	c.Flags().StringVar(&o.reason, "reason", "", "Reason for the pause. It is shown in the AutoScaler's conditions.")
-	c.Flags().Int32Var(&o.replicas, "replicas", 0, "Scale the workload to this count once the AutoScaler is paused.")
+	c.Flags().Int32Var(&o.replicas, "replicas", 0, "Scale the workload to this count once the AutoScaler is paused, and keep deploys from lowering it.")
 	return c
 }
 
@@ -70,6 +73,9 @@ func (o *pauseOptions) run(c *cobra.Command, args []string, streams cli.Streams)
 	a, scales := s.autoScaler, c.Flags().Changed("replicas")
 	if err := checkOwner(a); scales && err != nil {
 		return fmt.Errorf("--replicas: %w", err)
+	}
+	if scales || a.PausedAt(time.Now()) && a.Spec.PauseKeepsCount {
+		fields.KeepsCount = new(true)
 	}
 	losesEnd := a.PausedAt(time.Now()) && a.Spec.PausedUntil != nil && fields.PausedUntil == nil
 	if err := s.apply(c.Context(), fields); err != nil {

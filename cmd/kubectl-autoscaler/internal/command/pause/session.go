@@ -68,6 +68,7 @@ type pauseFields struct {
 	Paused      *bool        `json:"paused"`
 	PausedUntil *metav1.Time `json:"pausedUntil"`
 	PauseReason *string      `json:"pauseReason"`
+	KeepsCount  *bool        `json:"pauseKeepsCount"`
 }
 
 // apply changes the spec and waits until the operator has evaluated it.

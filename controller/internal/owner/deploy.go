@@ -1,0 +1,94 @@
+package owner
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/controller/internal/apierror"
+	"example.com/platform/autoscale-operator/controller/internal/count"
+	"example.com/platform/autoscale-operator/controller/internal/events"
+	"example.com/platform/autoscale-operator/controller/internal/retry"
+)
+
+// A deploy that removes an AutoScaler, as a rollback can, changes the workload while the guard is still closed.
+// The operator finishes such a deploy.
+
+const (
+	// guardLag is how long the guard may take to open after a binding is released.
+	guardLag = 5 * time.Second
+	// finishWithin is how long after the release that is still attempted.
+	finishWithin = time.Minute
+)
+
+// FinishDeploy looks at the workload of a free binding once more when the guard has opened, because Argo CD can
+// delete the AutoScaler first and update the workload right afterwards. It returns a wait if that is still to come.
+func (o *Owner) FinishDeploy(ctx context.Context, b *v1alpha1.ScaleBinding, released time.Time) (time.Duration, error) {
+	age := o.Clock.Since(released)
+	switch {
+	case age < guardLag:
+		return guardLag - age, nil
+	case age > finishWithin:
+		return 0, nil
+	}
+	defer o.Locks.Lock(client.ObjectKeyFromObject(b))()
+	err := errors.Join(o.undoStaleZero(ctx, b), o.applyAskedFor(ctx, b, released.Add(-guardLag)))
+	if apierror.IsStale(err) {
+		return retry.Soon, nil
+	}
+	return 0, err
+}
+
+// undoStaleZero wakes a workload once more if a deploy tool may have undone the wake with a copy of the idle count.
+func (o *Owner) undoStaleZero(ctx context.Context, b *v1alpha1.ScaleBinding) error {
+	if binding.ZeroOf(b, o.Clock.Now()).WokenAt.IsZero() {
+		return nil
+	}
+	w, err := WorkloadOf(ctx, o.Arbiter.Live, o.Kinds, b)
+	if w == nil || err != nil {
+		return err
+	}
+	if _, mayBeCopy := count.DeployedZero(w); mayBeCopy {
+		if _, err := o.wake(ctx, b, o.Lowered(w.GetUID())); err != nil {
+			return err
+		}
+	}
+	_, err = o.Arbiter.SetZero(ctx, b, binding.Zero{})
+	return err
+}
+
+// applyAskedFor gives a running workload the count that the guard has held back since a time. A lower count is
+// only reported, because the load may need the replicas. The caller holds the binding's lock.
+func (o *Owner) applyAskedFor(ctx context.Context, b *v1alpha1.ScaleBinding, since time.Time) error {
+	w, err := WorkloadOf(ctx, o.Arbiter.Live, o.Kinds, b)
+	if w == nil || err != nil {
+		return err
+	}
+	asked, found := count.AskedFor(w, since)
+	replicas := min(asked, o.Limits.MaxReplicas)
+	if !found || replicas == w.Replicas || w.GetDeletionTimestamp() != nil {
+		return nil
+	}
+	switch err := o.Arbiter.Managers.FindLive(ctx, b.Namespace, string(w.Key())); {
+	case errors.As(err, new(*binding.ManagerError)):
+		return nil // the count is that manager's now
+	case err != nil:
+		return err
+	case replicas < w.Replicas:
+		o.Events.Eventf(w.Object, nil, corev1.EventTypeWarning, events.DeployNotApplied, events.ActionScale,
+			"stays at %d without an autoscaler, although the last deploy asked for %d; to apply that count, deploy again or use kubectl scale", w.Replicas, asked)
+		return nil
+	}
+	if err := o.write(ctx, binding.OwnershipOf(b), w.Kind, w.Scale(), replicas).Err; err != nil {
+		return fmt.Errorf("scaling %s to the count of its last deploy: %w", w.Key().Describe(), err)
+	}
+	o.Events.Eventf(w.Object, nil, corev1.EventTypeNormal, events.DeployApplied, events.ActionScale,
+		"scaled from %d to %d, because the last deploy asked for that and no AutoScaler scales it any more", w.Replicas, replicas)
+	return nil
+}

@@ -1,0 +1,255 @@
+//go:build integration
+
+package integration
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	ctrl "sigs.k8s.io/controller-runtime"
+
+	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/controller"
+	"example.com/platform/autoscale-operator/test/env/builders"
+)
+
+var (
+	asHelm   = []string{"--server-side", "--force-conflicts", "--field-manager=helm"}
+	asArgoCD = []string{"--server-side", "--force-conflicts", "--field-manager=argocd-controller"}
+)
+
+// guardedWorker returns a harness whose guard is closed for a workload of 3 replicas.
+func guardedWorker(t *testing.T) *harness {
+	t.Helper()
+	h := busyWorker(t, false)
+	h.closeGuard()
+	return h
+}
+
+// finishDeploy lets the operator look at the free binding, when it asks to.
+func (h *harness) finishDeploy() {
+	h.Helper()
+	r := controller.RetentionReconciler{Client: admin, Arbiter: h.reconciler.Arbiter, Clock: h.clock, AutoScalers: h.reconciler}
+	request := ctrl.Request{NamespacedName: h.key("web")}
+	result, err := r.Reconcile(h.Context(), request)
+	require.NoError(h, err)
+	require.Positive(h, result.RequeueAfter)
+	h.advance(result.RequeueAfter)
+	result, err = r.Reconcile(h.Context(), request)
+	require.NoError(h, err)
+	require.Zero(h, result.RequeueAfter)
+}
+
+// setClockToNow aligns the operator's clock with the API server's, which dates the guard's records.
+func (h *harness) setClockToNow() { h.clock.SetTime(time.Now()) }
+
+func TestADeployThatRemovesTheAutoScaler(t *testing.T) {
+	for mode, flags := range applyModes {
+		t.Run("gets its higher count, "+mode, func(t *testing.T) {
+			h := guardedWorker(t)
+			h.mustApply(6, flags...)
+			require.Equal(t, int32(3), h.replicas())
+			h.remove("web")
+			assert.Equal(t, int32(6), h.replicas())
+			assert.Len(t, h.events.take("DeployApplied"), 1)
+		})
+		t.Run("does not get its lower count, and an event names that, "+mode, func(t *testing.T) {
+			h := guardedWorker(t)
+			h.mustApply(2, flags...)
+			h.remove("web")
+			assert.Equal(t, int32(3), h.replicas())
+			assert.Contains(t, strings.Join(h.events.take("DeployNotApplied"), "\n"), "the last deploy asked for 2")
+		})
+		for name, replicas := range map[string]int32{"without a count": -1, "with the current count": 3} {
+			t.Run("does not get the count of an earlier deploy if it comes "+name+", "+mode, func(t *testing.T) {
+				h := guardedWorker(t)
+				h.mustApply(6, flags...)
+				output, err := h.kubectl(h.manifest("-next", replicas), append([]string{"apply", "-f", "-"}, flags...)...)
+				require.NoError(t, err, output)
+				h.remove("web")
+				assert.Equal(t, int32(3), h.replicas())
+			})
+		}
+	}
+	t.Run("gets its higher count if the operator has scaled in between", func(t *testing.T) {
+		h := guardedWorker(t)
+		h.mustApply(9, asHelm...)
+		h.metrics.Value(500)
+		h.next()
+		require.Equal(t, int32(5), h.replicas())
+		h.remove("web")
+		assert.Equal(t, int32(9), h.replicas())
+	})
+	t.Run("gets its higher count if it deletes the AutoScaler first", func(t *testing.T) {
+		h := guardedWorker(t)
+		h.setClockToNow()
+		h.remove("web")
+		h.mustApply(6, asArgoCD...)
+		require.Equal(t, int32(3), h.replicas(), "the guard is still closed")
+		h.finishDeploy()
+		assert.Equal(t, int32(6), h.replicas())
+	})
+	for name, meanwhile := range map[string]func(h *harness){
+		"the deploy is long over":  func(h *harness) { h.advance(6 * time.Minute) },
+		"the AutoScaler is paused": func(h *harness) { h.setPaused(true) },
+		"another AutoScaler waits": func(h *harness) { h.create(h.queueWorker("renamed", false).ClaimPolicy(v1alpha1.ClaimWait).Obj()) },
+		"an HPA follows":           func(h *harness) { h.create(builders.HPA(h.namespace, "web", "web")) },
+		"somebody has used kubectl scale": func(h *harness) {
+			h.scaleByHand(0)
+			h.scaleByHand(3)
+			h.scaleByHand(4)
+			h.scaleByHand(3)
+		},
+	} {
+		t.Run("keeps the count if "+name, func(t *testing.T) {
+			h := guardedWorker(t)
+			h.mustApply(6, asHelm...)
+			h.mustKubectl("delete", "scaleguards", "--all")
+			h.awaitGuard("web", false)
+			meanwhile(h)
+			h.remove("web")
+			assert.Equal(t, int32(3), h.replicas())
+			assert.True(t, h.binding().Free())
+		})
+	}
+}
+
+func TestADeployOfZeroThatRemovesAnIdleAutoScaler(t *testing.T) {
+	t.Run("leaves the workload at 0 if the 0 is certainly the manifest's", func(t *testing.T) {
+		h := idlePair(t)
+		h.closeGuard()
+		h.mustApply(5, asHelm...)
+		h.mustApply(0, asHelm...)
+		h.remove("web")
+		assert.Zero(t, h.replicas())
+		assert.Contains(t, strings.Join(h.events.take("LeftAtZero"), "\n"), "its manifest asks for 0 replicas")
+	})
+	for name, deploy := range map[string]func(h *harness){
+		"the 0 may be a copy": func(h *harness) { h.mustApply(0, asArgoCD...) },
+		"an HPA follows": func(h *harness) {
+			h.mustApply(0, asHelm...)
+			h.create(builders.HPA(h.namespace, "web", "web"))
+		},
+		"ignoreManifestZero is set": func(h *harness) {
+			h.edit(func(a *v1alpha1.AutoScaler) { a.Spec.ScaleToZero.IgnoreManifestZero = true })
+			h.poll()
+			h.mustApply(0, asHelm...)
+		},
+	} {
+		t.Run("wakes the workload and says so if "+name, func(t *testing.T) {
+			h := idlePair(t)
+			deploy(h)
+			h.remove("web")
+			assert.Equal(t, int32(2), h.replicas())
+			assert.Contains(t, strings.Join(h.events.take("Woken"), "\n"), "the 0 of the last deploy may not have been meant as a stop")
+		})
+	}
+	t.Run("wakes the workload again, once, if a copy of the 0 follows the deletion", func(t *testing.T) {
+		h := idlePair(t)
+		h.remove("web")
+		h.mustApply(0, asArgoCD...)
+		h.finishDeploy()
+		assert.Positive(t, h.replicas())
+		assert.Nil(t, h.binding().Spec.WokenAt)
+	})
+}
+
+func TestADeployOfZeroAfterAWake(t *testing.T) {
+	woken := func(t *testing.T) *harness {
+		t.Helper()
+		h := idleWorker(t)
+		h.requireWakes("web")
+		return h
+	}
+	t.Run("keeps the count even before the guard has heard of the wake", func(t *testing.T) {
+		h := idleWorker(t)
+		h.closeGuard()
+		h.requireWakes("web")
+		output, err := h.applyManifest(0, asArgoCD...)
+		require.NoError(t, err, output)
+		assert.Contains(t, output, "To stop it, run: kubectl")
+		assert.Equal(t, int32(3), h.replicas())
+	})
+	t.Run("keeps the count, and only once", func(t *testing.T) {
+		h := woken(t)
+		h.closeGuard()
+		h.mustApply(0, asArgoCD...)
+		require.Equal(t, int32(3), h.replicas())
+		h.next()
+		assert.Nil(t, h.binding().Spec.WokenAt)
+	})
+	t.Run("is undone if the guard lets it through, and the next one is a stop", func(t *testing.T) {
+		h := woken(t)
+		h.mustApply(0, asArgoCD...)
+		h.restart()
+		h.poll()
+		require.Equal(t, int32(3), h.replicas())
+		h.poll()
+		h.mustApply(0, asArgoCD...)
+		h.requireStaysStopped()
+	})
+	t.Run("is a stop a minute later", func(t *testing.T) {
+		h := woken(t)
+		h.pollFor(time.Minute + pollInterval)
+		h.mustApply(0, asArgoCD...)
+		h.requireStaysStopped()
+	})
+	t.Run("does not keep kubectl scale from stopping the workload", func(t *testing.T) {
+		h := woken(t)
+		h.closeGuard()
+		h.scaleByHand(0)
+		h.requireStaysStopped()
+	})
+}
+
+func TestADeployDuringAPause(t *testing.T) {
+	paused := func(t *testing.T, change func(*v1alpha1.AutoScalerSpec)) *harness {
+		t.Helper()
+		h := guardedWorker(t)
+		h.edit(func(a *v1alpha1.AutoScaler) {
+			a.Spec.Paused = true
+			change(&a.Spec)
+		})
+		h.poll()
+		h.advance(time.Minute)
+		h.syncGuard(false)
+		h.scaleByHand(10)
+		return h
+	}
+	deploy := func(h *harness, replicas int32) string {
+		h.Helper()
+		output, err := h.applyManifest(replicas, asHelm...)
+		require.NoError(h, err, output)
+		return output
+	}
+	t.Run("cannot lower a count that is kept, but can raise it", func(t *testing.T) {
+		h := paused(t, func(s *v1alpha1.AutoScalerSpec) { s.PauseKeepsCount = true })
+		for _, replicas := range []int32{1, 0} {
+			assert.Contains(t, deploy(h, replicas), "is paused: the replica count stays at 10")
+			require.Equal(t, int32(10), h.replicas())
+		}
+		assert.NotContains(t, deploy(h, 12), "Warning")
+		assert.Equal(t, int32(12), h.replicas())
+		h.scaleByHand(4)
+		assert.Equal(t, int32(4), h.replicas())
+	})
+	t.Run("lowers any other count, with a warning", func(t *testing.T) {
+		h := paused(t, func(*v1alpha1.AutoScalerSpec) {})
+		assert.Contains(t, deploy(h, 1), "lowers the replica count of Deployment "+h.namespace+"/web from 10 to 1")
+		assert.Equal(t, int32(1), h.replicas())
+	})
+	t.Run("does not stop a workload with ignoreManifestZero", func(t *testing.T) {
+		h := paused(t, func(s *v1alpha1.AutoScalerSpec) { s.ScaleToZero.IgnoreManifestZero = true })
+		assert.Contains(t, deploy(h, 0), "the replica count stays at 10")
+		assert.Equal(t, int32(10), h.replicas())
+	})
+	t.Run("is an ordinary one again when the pause has ended", func(t *testing.T) {
+		h := paused(t, func(s *v1alpha1.AutoScalerSpec) { s.PauseKeepsCount = true })
+		h.setPaused(false)
+		assert.Empty(t, h.binding().Spec.Pause)
+		assert.True(t, h.binding().Closed())
+	})
+}
