@@ -11,6 +11,7 @@ run:
     - upgrade
     - lifecycle
     - keda
+    - gitops
 
 formatters:
   enable:
@@ -235,7 +236,7 @@ linters:
             - {pkg: example.com/platform/autoscale-operator/, desc: "certs stands beside webhook and controller, below cmd"}
         lifecycle:
           list-mode: lax
-          files: ["${config-path}/test/suites/lifecycle/**"]
+          files: ["${config-path}/test/suites/lifecycle/**", "${config-path}/test/suites/gitops/**"]
           allow:
             - example.com/platform/autoscale-operator/api/
             - example.com/platform/autoscale-operator/test/

@@ -48,6 +48,9 @@ BURST ?= 10000
 WORKLOADS ?= 2000
 # Workloads of test-advice, which also takes SEED.
 SERVICES ?= 60
+# The tests that test-gitops runs, as for go test -run, and how many of them run side by side.
+RUN ?=
+CELLS ?= 32
 # Random scale-downs of test-busy.
 SCALE_DOWNS ?= 200
 # HPAs of bench-recommend.
@@ -261,6 +264,11 @@ test-twin: ## Run every case of pods under Kubernetes' HPA and under the operato
 test-keda: ## Run drafts of handover alongside the real KEDA and prometheus-adapter (needs redis-server and prometheus-redis-exporter).
 	@$(CLUSTER) build --tools=etcd,kube-apiserver,controllers,prometheus,keda-operator,keda-metrics-server,prometheus-adapter >/dev/null
 	@$(GO_TEST) -tags=$(BUILD_TAGS),keda -timeout=30m -count=1 -parallel=2 -v ./test/suites/keda
+
+.PHONY: test-gitops
+test-gitops: ## Deploy with the real Argo CD, Flux's library and both Helms (needs argocd and redis-server). RUN=TestReleases//Flux/idle, CELLS=32.
+	@$(CLUSTER) build --tools=etcd,kube-apiserver,controllers,kubectl,helm3,helm4 >/dev/null
+	@$(GO_TEST) -tags=$(BUILD_TAGS),gitops -timeout=2h -count=1 -parallel=$(CELLS) -run='$(RUN)' -v ./test/suites/gitops
 
 .PHONY: test-advice
 test-advice: ## Apply the advice of recommend to a simulated fleet, and check what happens to each service. SERVICES=60, SEED=2026.

@@ -12,7 +12,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        targets: [test-twin, test-advice, test-busy, test-race, test-lifecycle, test-upgrade]
+        targets: [test-twin, test-advice, test-busy, test-race, test-lifecycle, test-upgrade, test-gitops]
     steps:
       - uses: actions/checkout@v5
         with:
@@ -22,4 +22,9 @@ jobs:
         with:
           go-version-file: go.mod
           cache-dependency-path: "**/go.sum"
+      - if: matrix.targets == 'test-gitops'
+        run: |
+          sudo apt-get update && sudo apt-get install --yes --no-install-recommends redis-server
+          "$CONDA/bin/conda" create --yes --prefix "$RUNNER_TEMP/argocd" --override-channels --channel conda-forge argocd-cli=3.4.3
+          echo "$RUNNER_TEMP/argocd/bin" >>"$GITHUB_PATH"
       - run: make ${{ matrix.targets }}

@@ -1,0 +1,195 @@
+//go:build gitops
+
+package gitops
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"example.com/platform/autoscale-operator/api/v1alpha1"
+)
+
+// testCases runs the failures that were seen with real tools, and that no cell of the matrix reproduces.
+func testCases(bed *testbed) {
+	each := func(name string, test func(*service), tools ...tool) {
+		for _, tool := range tools {
+			bed.run("case/"+name+"/"+tool.name, tool, test)
+		}
+	}
+	always := func(release) bool { return true }
+	alwaysIgnoring := []tool{
+		{name: "client-side", start: startArgoCD(argoSettings{ignore: always})},
+		{name: "server-side", start: startArgoCD(argoSettings{ignore: always, serverSide: true})},
+	}
+	sendingCounts := []tool{helm3, helm4, fluxTool, argoCD}
+
+	each("the manual's patch pauses for good", pauseByPatch, fluxTool)
+	each("an ignored 0 keeps the count of a pause", ignoredZeroDuringPause, sendingCounts...)
+	each("lowering the count of a plain pause warns", lowerDuringPlainPause, helm3, helm4)
+	each("an old deploy's count does not wake a worker", oldCountOfIdleWorker, helm3, helm4)
+	each("a copied 0 does not strand a worker without its AutoScaler", copiedZeroWithoutAutoScaler, alwaysIgnoring...)
+	each("a stale 0 does not stop a worker that wakes during a sync", staleZero, alwaysIgnoring...)
+	for _, count := range []int32{0, 1} {
+		each(fmt.Sprintf("a handover survives a chart that falls to %d without its HPA", count), switchHPAOff(count, true), sendingCounts...)
+		each(fmt.Sprintf("one release replaces the HPA of a chart that falls to %d", count), switchHPAOff(count, false), helm3, helm4)
+	}
+	each("a new HPA in one commit is rejected with the advice to use two", newHPAInOneCommit, fluxTool)
+}
+
+// begin deploys a release and brings the service into a state.
+func (s *service) begin(st *state, r release) {
+	s.Helper()
+	s.setLoad(st.load)
+	s.deploy(r)
+	st.enter(s)
+	s.startWatching()
+}
+
+// assertSteady checks that the count has never changed since startWatching.
+func (s *service) assertSteady(count int32) {
+	s.Helper()
+	s.settle()
+	assert.Equal(s, []int32{count}, s.counts(), "the count must not change")
+}
+
+func pauseByPatch(s *service) {
+	s.begin(scaling, autoscaled())
+	s.shell(s.TempDir(), block(s.T, "manual-takeover", `"paused":true,"pausedUntil":"`))
+
+	assert.Empty(s, s.heal())
+	s.assertSteady(demanded)
+	assert.NotZero(s, s.pausedUntil(), "the pause must last")
+
+	// Under kubectl's own name, Flux does undo a pause. Otherwise the above would prove nothing.
+	s.shell(s.TempDir(), block(s.T, "manual-takeover", `"paused":false,"pausedUntil":null`)+
+		`kubectl -n production patch autoscaler order-service --type=merge -p '{"spec":{"paused":true}}'`)
+	assert.Contains(s, s.heal(), "AutoScaler")
+	s.await("Flux has ended the pause", func() bool { return !s.autoScalers()[0].Spec.Paused })
+}
+
+func ignoredZeroDuringPause(s *service) {
+	r := worker()
+	r.ignoreManifestZero = true
+	s.begin(paused, r)
+
+	s.deploy(r.withNewImage().withReplicas(0))
+
+	s.assertTold(warningAtDeploy)
+	if s.bed.preserves {
+		s.assertSteady(pausedAt)
+	}
+	assert.NotZero(s, s.pausedUntil(), "the pause must last")
+}
+
+func lowerDuringPlainPause(s *service) {
+	s.begin(scaling, autoscaled())
+	s.pause("--for=2h")
+
+	s.deploy(autoscaled().withNewImage().withReplicas(lower))
+
+	s.assertTold(warningAtDeploy)
+	assert.Equal(s, lower, s.settle(lower))
+}
+
+// oldCountOfIdleWorker removes the AutoScaler after a deploy without a count has superseded one with a count.
+func oldCountOfIdleWorker(s *service) {
+	s.begin(idle, worker())
+	s.deploy(worker().withNewImage().withReplicas(higher))
+	require.Zero(s, s.settle(0))
+	s.deploy(worker().withNewImage().withNewImage())
+	require.Zero(s, s.settle(0))
+	s.startWatching()
+
+	s.deploy(release{}.withReplicas(0))
+
+	s.settle()
+	assert.LessOrEqual(s, slices.Max(s.counts()), minActive)
+}
+
+// copiedZeroWithoutAutoScaler removes the AutoScaler but not ignoreDifferences, so Argo CD applies a copy of
+// the operator's 0 and never corrects it.
+func copiedZeroWithoutAutoScaler(s *service) {
+	s.begin(idle, worker().withReplicas(lower))
+
+	s.deploy(release{}.withNewImage().withReplicas(lower))
+
+	assert.Contains(s, []int32{minActive, lower}, s.settle(minActive, lower))
+	s.assertTold(eventWoken)
+	assert.Empty(s, s.heal())
+}
+
+// staleZero delays a sync after Argo CD has copied the idle workload's 0 into its manifest, until the
+// workload has woken.
+func staleZero(s *service) {
+	r := worker().withReplicas(lower)
+	s.begin(idle, r)
+	s.requireHealthy()
+	require.Empty(s, s.heal())
+	gate := s.bed.traffic.closeGate(s.namespace)
+	synced := make(chan error, 1)
+	go func() { synced <- s.deployer.deploy(s.Context(), r.withNewImage()) }()
+	select {
+	case <-gate.reached:
+	case err := <-synced:
+		s.Fatalf("the sync ended without a request for the Deployment: %v", err)
+	}
+	s.setLoad(demanded)
+	s.awaitCount(demanded)
+	s.startWatching()
+
+	close(gate.opened)
+	require.NoError(s, <-synced)
+	s.deployed(r.withNewImage())
+
+	require.Equal(s, demanded, s.settle(demanded))
+	if s.bed.preserves {
+		s.assertSteady(demanded)
+	}
+	s.assertTold(warningAtDeploy) // This also proves that the sync has sent the 0.
+	assert.Empty(s, s.heal())
+	s.requireHealthy()
+}
+
+// switchHPAOff imitates a chart that renders a count only while its HPA is off. The AutoScaler has either
+// been waiting, as in the manual's handover, or comes with the same release.
+func switchHPAOff(count int32, waits bool) func(*service) {
+	return func(s *service) {
+		s.deploy(release{hpa: true})
+		s.awaitHPA()
+		if waits {
+			s.deploy(besideHPA())
+			s.awaitReason(v1alpha1.ReasonWaitingForRelease)
+		}
+		s.startWatching()
+
+		s.deploy(fromHPA.next(besideHPA()).withReplicas(count))
+
+		got := s.settle(demanded)
+		if waits {
+			s.assertTold(warningAtDeploy)
+		}
+		if count == 0 && s.tool.prunesFirst && got == 0 {
+			return // The takeover came first, so this was a deploy that stops a held workload, with a warning.
+		}
+		assert.Equal(s, demanded, got, "the AutoScaler must continue from the HPA's count")
+	}
+}
+
+func newHPAInOneCommit(s *service) {
+	s.begin(scaling, autoscaled())
+	before, next := s.current, release{hpa: true}.withNewImage()
+
+	require.ErrorContains(s, s.tryDeploy(next), "two commits")
+
+	s.assertSteady(demanded)
+	assert.Equal(s, before.image(), s.deployment().Spec.Template.Spec.Containers[0].Image, "Flux applies nothing")
+
+	s.deployDryRun()
+	s.deploy(next)
+	s.assertSteady(demanded)
+	s.requireHealthy()
+	assert.Empty(s, s.autoScalers())
+}

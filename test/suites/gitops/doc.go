@@ -1,0 +1,12 @@
+// Package gitops deploys an autoscaled service with the real Argo CD, Flux's apply library, Helm 3 and Helm 4.
+//
+// The matrix crosses each tool (tools_test.go) with the states of a service (states_test.go) and with what a
+// release can change (changes_test.go). expectation_test.go says how each cell must end, and exceptions_test.go
+// lists the cells that cannot keep a promise and must warn instead. The judge sees only what a user sees, and
+// shares no code with the operator.
+//
+// The tests need the build tag gitops, and the programs that package argocd names. Run them with make test-gitops.
+// A cell is named version/tool/state/change, so this runs Flux on an idle service in both versions:
+//
+//	make test-gitops RUN=TestReleases//Flux/idle
+package gitops

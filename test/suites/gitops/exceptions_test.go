@@ -1,0 +1,83 @@
+//go:build gitops
+
+package gitops
+
+import "slices"
+
+// promise is something that must hold in every cell.
+type promise string
+
+const (
+	endsAtCount promise = "the release ends at the expected count"
+	staysSteady promise = "the count stays between its old and its new value"
+	keepsPause  promise = "the pause lasts"
+	converges   promise = "the tool converges"
+)
+
+// exception describes cells that cannot keep some promises. If such a cell breaks one, the user must have been warned.
+type exception struct {
+	cells   string
+	matches func(c cell) bool
+	breaks  []promise
+	// endsAt are the counts that such a release may end at instead.
+	endsAt  []int32
+	warning string
+}
+
+// warningOfLostPause matches a message that says that a release ends a pause.
+const warningOfLostPause = `^(autoscalers|event Warning \w+): .*(is paused|paused AutoScaler|[Tt]he pause|its pause)|^plugin: .*(delet|renam|remov)`
+
+var exceptions = []exception{
+	{
+		cells:   "Argo CD stays OutOfSync while replicas is in Git and not ignored",
+		matches: func(c cell) bool { return c.tool.name == argoCD.name && c.change == newImageWithReplicas },
+		breaks:  []promise{converges}, warning: warningAtDeploy,
+	},
+	{
+		cells:   "before 1.36, a manifest's count takes effect until the operator restores its own, and Flux repeats that",
+		matches: func(c cell) bool { return !c.preserves && c.change == newImageWithReplicas && c.setsCount() },
+		breaks:  []promise{staysSteady, converges}, warning: warningAtDeploy,
+	},
+	{
+		cells: "before 1.36, a manifest's count lowers the count of a pause",
+		matches: func(c cell) bool {
+			return !c.preserves && c.state == paused && c.setsCount() && *c.next().replicas < pausedAt
+		},
+		breaks: []promise{endsAtCount, staysSteady}, endsAt: []int32{0, lower}, warning: warningAtDeploy,
+	},
+	{
+		cells:   "before 1.36, a release that removes the AutoScaler ends at either the old count or the manifest's",
+		matches: func(c cell) bool { return !c.preserves && c.stateIs(scaling, waking) && !c.next().hasScaler() },
+		breaks:  []promise{endsAtCount, staysSteady}, endsAt: []int32{0, lower, demanded}, warning: warningAtDeploy,
+	},
+	{
+		cells:   "while the AutoScaler waits, a manifest's count takes effect until the HPA restores its own",
+		matches: func(c cell) bool { return c.state == waiting && c.change == newImageWithReplicas && c.setsCount() },
+		breaks:  []promise{staysSteady, converges}, warning: warningAtDeploy,
+	},
+	{
+		cells:   "Helm 3 does not send a 0 that is already stored, so an idle workload is woken when its AutoScaler goes",
+		matches: func(c cell) bool { return c.tool.name == helm3.name && c.state == idle && c.change == toZero },
+		breaks:  []promise{endsAtCount, staysSteady}, endsAt: []int32{minActive}, warning: eventWoken,
+	},
+	{
+		cells:   "a release that removes a paused AutoScaler ends the pause",
+		matches: func(c cell) bool { return c.state == paused && c.next().autoScaler == "" },
+		breaks:  []promise{keepsPause}, warning: warningOfLostPause,
+	},
+	{
+		cells:   "a release that renames a paused AutoScaler ends the pause, and the new one scales",
+		matches: func(c cell) bool { return c.state == paused && c.change == rename },
+		breaks:  []promise{keepsPause, endsAtCount, staysSteady}, endsAt: []int32{demanded}, warning: warningOfLostPause,
+	},
+}
+
+// exception returns the first one that lets the cell break a promise, or nil.
+func (c cell) exception(p promise) *exception {
+	for i, e := range exceptions {
+		if e.matches(c) && slices.Contains(e.breaks, p) {
+			return &exceptions[i]
+		}
+	}
+	return nil
+}
