@@ -31,14 +31,17 @@ import (
 )
 
 // Each tool deploys the chart with these values, prunes removed objects and waits for readiness.
-// Without values it deletes everything.
+// Without values it deletes everything. The real Argo CD and Flux are in test/suites/gitops.
 var tools = map[string]func(r *release, values ...string){
-	"kubectl apply": kubectlApply(),
-	"Argo CD":       kubectlApply("--field-manager=argocd-controller"),
-	"Flux":          kubectlApply("--server-side", "--force-conflicts", "--field-manager=kustomize-controller"),
-	"Helm 4":        helmUpgrade("--server-side=true"),
-	threeWay:        helmUpgrade("--server-side=false"),
+	"kubectl apply":               kubectlApply(),
+	otherManager:                  kubectlApply("--field-manager=deployer"),
+	"kubectl apply --server-side": kubectlApply("--server-side", "--force-conflicts", "--field-manager=deployer"),
+	"Helm 4":                      helmUpgrade("--server-side=true"),
+	threeWay:                      helmUpgrade("--server-side=false"),
 }
+
+// otherManager is a client-side apply that the guard cannot recognize by its field manager.
+const otherManager = "kubectl apply under another field manager"
 
 // threeWay is Helm 3's behavior. Its patch leaves no trace of a field removed from the manifest.
 const threeWay = "Helm's three-way merge"
@@ -281,7 +284,9 @@ func TestEachToolReleasesWhatAnAutoScalerHolds(t *testing.T) {
 			}
 			each("autoscaling on and off", toggleAutoscaling)
 			for name, scenario := range map[string]func(*release){"a pause by hand": pauseByHand, "a ResourceQuota": quota} {
-				t.Run(name, func(t *testing.T) { scenario(&release{T: t, Env: e, namespace: e.Namespace(t), toolName: "Argo CD"}) })
+				t.Run(name, func(t *testing.T) {
+					scenario(&release{T: t, Env: e, namespace: e.Namespace(t), toolName: otherManager})
+				})
 			}
 			each("a count in the manifest", replicasInManifest)
 			require.NoError(t, operator.Stop())
