@@ -131,7 +131,7 @@ func TestModesOfTheGuard(t *testing.T) {
 	const warn, deny, audit = admissionv1.Warn, admissionv1.Deny, admissionv1.Audit
 	type actions = []admissionv1.ValidationAction
 	defaults := map[string]actions{
-		"scale": {deny, audit}, "deployments": {warn, audit}, "horizontalpodautoscalers": {deny, audit},
+		"scale": {deny, audit}, "deployments": {warn, audit}, "zero": {warn, audit}, "horizontalpodautoscalers": {deny, audit},
 		"scaledobjects.keda.sh": {deny, audit}, "watermarkpodautoscalers.datadoghq.com": {deny, audit}, "bindings": {deny, audit},
 		"horizontalpodautoscalers-predecessor": {warn, audit}, "scaledobjects.keda.sh-predecessor": {warn, audit},
 		"watermarkpodautoscalers.datadoghq.com-predecessor": {warn, audit},
@@ -141,7 +141,7 @@ func TestModesOfTheGuard(t *testing.T) {
 	t.Run("Preserve replaces the count and warns", func(t *testing.T) {
 		got, mutating := guard(t, render(t))
 		assert.Equal(t, defaults, got)
-		assert.ElementsMatch(t, []string{"preserve", "omitted"}, mutating)
+		assert.ElementsMatch(t, []string{"preserve", "omitted", "forget"}, mutating)
 	})
 	t.Run("Preserve lets releases through where the API server has no MutatingAdmissionPolicy", func(t *testing.T) {
 		objects, err := chart.Render(oldest, nil)
@@ -188,7 +188,8 @@ func TestTheGuardKnowsTheAccountOfThePods(t *testing.T) {
 }
 
 func TestFC37_RulesAboutOtherKindsFailOpen(t *testing.T) {
-	const omitted = "autoscale-operator-guard-omitted"
+	// These policies cover Deployments without an AutoScaler.
+	withoutParameter := []string{"autoscale-operator-guard-omitted", "autoscale-operator-guard-forget"}
 	objects := render(t, "guard.exemptNamespaces={kube-system}")
 	checkPolicy := func(name string, failure *admissionv1.FailurePolicyType, param *admissionv1.ParamKind, match *admissionv1.MatchResources) {
 		assert.Empty(t, match.ObjectSelector, "%s: writers could bypass a label selector", name)
@@ -201,7 +202,7 @@ func TestFC37_RulesAboutOtherKindsFailOpen(t *testing.T) {
 			return
 		}
 		assert.Equal(t, admissionv1.Ignore, *failure, name)
-		if name != omitted { // this policy covers Deployments without an AutoScaler
+		if !slices.Contains(withoutParameter, name) {
 			assert.Equal(t, "ScaleGuard", param.Kind, name)
 		}
 		assert.Equal(t, []metav1.LabelSelectorRequirement{{
@@ -209,7 +210,7 @@ func TestFC37_RulesAboutOtherKindsFailOpen(t *testing.T) {
 		}}, match.NamespaceSelector.MatchExpressions, name)
 	}
 	checkBinding := func(name string, ref *admissionv1.ParamRef, match *admissionv1.MatchResources) {
-		if name != "autoscale-operator-guard-bindings" && name != omitted {
+		if name != "autoscale-operator-guard-bindings" && !slices.Contains(withoutParameter, name) {
 			// An empty namespace selects the request's namespace.
 			assert.Equal(t, &admissionv1.ParamRef{Selector: &metav1.LabelSelector{}, ParameterNotFoundAction: new(admissionv1.AllowAction)}, ref, name)
 			assert.Nil(t, match, name)

@@ -57,6 +57,9 @@ func draw(seed uint64) *script {
 	} else {
 		d.end = lastFault
 		d.drawLifecycle(s)
+		if s.tool == serverSideApply && seed%3 == 0 {
+			s.tool = fluxLibrary
+		}
 	}
 	if d.disturbed {
 		at := []time.Duration{25 * time.Second, time.Minute}[seed/blockSize/2%2]

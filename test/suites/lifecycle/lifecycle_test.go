@@ -105,7 +105,7 @@ func buildPrograms(t *testing.T, scripts []*script) programs {
 	t.Helper()
 	p := programs{operatorReplicas: setting(t, "REPLICAS", 1)}
 	require.Positive(t, p.operatorReplicas, "LIFECYCLE_REPLICAS")
-	if slices.ContainsFunc(scripts, func(s *script) bool { return s.tool != serverSideApply }) {
+	if slices.ContainsFunc(scripts, func(s *script) bool { return s.tool.isHelm() }) {
 		tools, err := binaries.Build(t.Context(), os.Stderr, binaries.Helm4)
 		require.NoError(t, err)
 		p.helm = tools.Path(binaries.Helm4)

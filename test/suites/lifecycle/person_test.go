@@ -3,6 +3,7 @@
 package lifecycle
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -16,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/test/env/flux"
 )
 
 // retryFor is how long a person repeats a step on the steady clock. It outlasts every fault.
@@ -194,10 +196,7 @@ func (p *person) recreate(ctx context.Context, like *v1alpha1.AutoScaler, r revi
 	}
 	o.SetLabels(like.Labels)
 	o.SetAnnotations(like.Annotations)
-	manager := "helm"
-	if p.tool == serverSideApply {
-		manager = gitOps
-	}
+	manager := cmp.Or(map[tool]string{serverSideApply: gitOps, fluxLibrary: flux.FieldManager}[p.tool], "helm")
 	return p.cluster.client.Apply(ctx, client.ApplyConfigurationFromUnstructured(o), client.FieldOwner(manager))
 }
 

@@ -20,6 +20,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/test/env/flux"
 	"example.com/platform/autoscale-operator/test/env/podmodel"
 )
 
@@ -289,15 +290,18 @@ func (s *service) scheduleManifest() string {
 // release makes one attempt to deploy a revision. If Helm has deployed that before, it is a rollback.
 func (s *service) release(ctx context.Context, r *revision) error {
 	var err error
-	if s.tool == serverSideApply {
+	switch s.tool {
+	case serverSideApply:
 		err = s.apply(ctx, s.manifests(*r)...)
-	} else {
+	case fluxLibrary:
+		err = s.reconcile(ctx, s.manifests(*r))
+	default:
 		err = s.helm(ctx, r)
 	}
 	if err != nil {
 		return err
 	}
-	// Helm leaves objects behind after a failed attempt, so this follows either tool.
+	// Helm leaves objects behind after a failed attempt, so this follows every tool.
 	if r.scaler != hpa {
 		if err := s.cluster.client.DeleteAllOf(ctx, &autoscalingv2.HorizontalPodAutoscaler{}, client.InNamespace(s.namespace)); err != nil {
 			return err
@@ -336,7 +340,7 @@ func decode(manifest, namespace string) (*unstructured.Unstructured, error) {
 // gitOps is the field manager of the tool that applies server-side.
 const gitOps = "gitops"
 
-// apply forces its fields, as Flux does.
+// apply forces its fields.
 func (s *service) apply(ctx context.Context, manifests ...string) error {
 	for _, manifest := range manifests {
 		o, err := decode(manifest, s.namespace)
@@ -349,6 +353,23 @@ func (s *service) apply(ctx context.Context, manifests ...string) error {
 		}
 	}
 	return nil
+}
+
+// reconcile deploys through Flux's library.
+func (s *service) reconcile(ctx context.Context, manifests []string) error {
+	var objects []*unstructured.Unstructured
+	for _, manifest := range manifests {
+		o, err := decode(manifest, s.namespace)
+		if err != nil {
+			return err
+		}
+		objects = append(objects, o)
+	}
+	if s.kustomization == nil {
+		s.kustomization = flux.New(s.cluster.client, s.namespace, name)
+	}
+	_, err := s.kustomization.Reconcile(ctx, objects)
+	return err
 }
 
 func (s *service) helm(ctx context.Context, r *revision) error {

@@ -138,9 +138,12 @@ type tool string
 
 const (
 	serverSideApply tool = "server-side apply"
+	fluxLibrary     tool = "Flux"
 	helmServerSide  tool = "Helm, server-side"
 	helmThreeWay    tool = "Helm, three-way merge"
 )
+
+func (t tool) isHelm() bool { return t == helmServerSide || t == helmThreeWay }
 
 type scaler string
 

@@ -18,6 +18,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/test/env/fixture"
+	"example.com/platform/autoscale-operator/test/env/flux"
 )
 
 // service is one run of a script, in a namespace of its own.
@@ -29,6 +30,8 @@ type service struct {
 	scheduledFrom, scheduledTo time.Time
 	// pauseEnds is the end of the last timed pause.
 	pauseEnds time.Time
+	// kustomization has what Flux has applied, and is nil before its first reconcile.
+	kustomization *flux.Kustomization
 	// twin runs the same script under an HPA, if an HPA can express it.
 	twin       *service
 	isTwin     bool

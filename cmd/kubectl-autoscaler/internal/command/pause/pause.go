@@ -89,6 +89,9 @@ func (o *pauseOptions) run(c *cobra.Command, args []string, streams cli.Streams)
 	if losesEnd {
 		fmt.Fprintln(streams.Err, "warning: the pause no longer ends by itself; to set an end again, repeat the command with --for")
 	}
+	if tool := deployToolOf(a); tool != "" {
+		fmt.Fprintf(streams.Err, "warning: %s deploys this AutoScaler, and a deploy that renames or removes it ends the pause\n", tool)
+	}
 	target := workload.KeyOf(a.Spec.TargetRef)
 	if !scales {
 		if s.awaitOpenGuard(c.Context()) {
@@ -106,6 +109,21 @@ func (o *pauseOptions) run(c *cobra.Command, args []string, streams cli.Streams)
 	fmt.Fprintf(streams.Out, "%s %s/%s is scaled to %d\n", target.Kind(), a.Namespace, target.Name(), o.replicas)
 	warnOfCount(streams, a, o.replicas)
 	return nil
+}
+
+// deployToolOf names the tool that deletes an AutoScaler when it leaves the manifests. It is empty if none is known.
+func deployToolOf(a *v1alpha1.AutoScaler) string {
+	for i := range a.ManagedFields {
+		switch a.ManagedFields[i].Manager {
+		case "helm":
+			return "Helm"
+		case "argocd-controller":
+			return "Argo CD"
+		case "kustomize-controller", "helm-controller":
+			return "Flux"
+		}
+	}
+	return ""
 }
 
 // warnOfCount says what the end of the pause will do to a count that the user may not expect.

@@ -865,14 +865,17 @@ spec:
   failurePolicy: Ignore
   matchConditions:
   - expression: 'object.?spec.?replicas.orValue(1) != oldObject.?spec.?replicas.orValue(1)
-      && (object.?spec.?replicas.orValue(1) != oldObject.?spec.?replicas.orValue(1)
-      && object.?spec.?replicas.orValue(1) != 0 || object.?spec.?replicas.orValue(1)
-      == 0 && oldObject.?spec.?replicas.orValue(1) > 0 && params.spec.held.split("/"
-      + request.name + "@ignoreZero/", 2).size() == 2) && !has(object.metadata.deletionTimestamp)
-      && request.userInfo.username != "system:serviceaccount:autoscale-operator-system:autoscale-operator"
+      && !has(object.metadata.deletionTimestamp) && request.userInfo.username != "system:serviceaccount:autoscale-operator-system:autoscale-operator"
       && !request.userInfo.?groups.orValue([]).exists(g, g in ["autoscale.example.com:break-glass"])
-      && params.spec.held.split("/" + request.name + (oldObject.?spec.?replicas.orValue(1)
-      == 0 ? "@idle/" : "="), 2).size() == 2'
+      && (object.?spec.?replicas.orValue(1) != oldObject.?spec.?replicas.orValue(1)
+      && object.?spec.?replicas.orValue(1) != 0 && params.spec.held.split("/" + request.name
+      + (oldObject.?spec.?replicas.orValue(1) == 0 ? "@idle/" : "="), 2).size() ==
+      2 || object.?spec.?replicas.orValue(1) == 0 && oldObject.?spec.?replicas.orValue(1)
+      > 0 && (params.spec.held.split("/" + request.name + "@ignoreZero/", 2).size()
+      == 2 || params.spec.held.split("/" + request.name + "@idle/", 2).size() == 2
+      || params.spec.held.split("/" + request.name + "@woken/", 2).size() == 2) ||
+      object.?spec.?replicas.orValue(1) < oldObject.?spec.?replicas.orValue(1) &&
+      params.spec.held.split("/" + request.name + "@keep/", 2).size() == 2)'
     name: foreign-change-of-a-held-count
   matchConstraints:
     matchPolicy: Equivalent
@@ -889,11 +892,22 @@ spec:
       - deployments
       scope: '*'
   mutations:
+  - jsonPatch:
+      expression: 'object.?spec.?replicas.orValue(1) < 0 || !object.metadata.?managedFields.orValue([]).exists(m,
+        !has(m.subresource) && "f:replicas" in m.?fieldsV1[?"f:spec"].orValue({}))
+        || oldObject.metadata.?annotations[?"kubectl.kubernetes.io/last-applied-configuration"].orValue("").contains("\"replicas\":")
+        && !object.metadata.?annotations[?"kubectl.kubernetes.io/last-applied-configuration"].orValue("\"replicas\":").contains("\"replicas\":")
+        || request.?dryRun.orValue(false) && object.metadata.?annotations[?"autoscale.example.com/suppressed-replicas"]
+        == optional.of(string(object.?spec.?replicas.orValue(1))) ? [] : (has(object.metadata.annotations)
+        ? [] : [JSONPatch{op: "add", path: "/metadata/annotations", value: {}}]) +
+        [JSONPatch{op: "add", path: "/metadata/annotations/autoscale.example.com~1suppressed-replicas",
+        value: string(object.?spec.?replicas.orValue(1))}, JSONPatch{op: "add", path:
+        "/metadata/annotations/autoscale.example.com~1suppressed-update", value: string(object.metadata.managedFields.filter(m,
+        !has(m.subresource) && "f:replicas" in m.?fieldsV1[?"f:spec"].orValue({}))[0].?time.orValue(""))
+        + " " + oldObject.metadata.resourceVersion}]'
+    patchType: JSONPatch
   - applyConfiguration:
-      expression: 'oldObject.spec.replicas > 0 ? Object{spec: Object.spec{replicas:
-        oldObject.spec.replicas}} : Object{spec: Object.spec{replicas: 0}, metadata:
-        Object.metadata{annotations: {"autoscale.example.com/suppressed-replicas":
-        string(object.?spec.?replicas.orValue(1))}}}'
+      expression: 'Object{spec: Object.spec{replicas: oldObject.spec.replicas}}'
     patchType: ApplyConfiguration
   paramKind:
     apiVersion: autoscale.example.com/v1alpha1
@@ -937,12 +951,50 @@ spec:
       scope: '*'
   mutations:
   - applyConfiguration:
-      expression: 'oldObject.spec.replicas > 0 ? Object{spec: Object.spec{replicas:
-        oldObject.spec.replicas}} : Object{spec: Object.spec{replicas: 0}, metadata:
-        Object.metadata{annotations: {"autoscale.example.com/suppressed-replicas":
-        string(object.?spec.?replicas.orValue(1))}}}'
+      expression: 'Object{spec: Object.spec{replicas: oldObject.spec.replicas}}'
     patchType: ApplyConfiguration
   reinvocationPolicy: IfNeeded
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: guard
+    app.kubernetes.io/instance: autoscale-operator
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: autoscale-operator
+    app.kubernetes.io/version: v0.3.0
+    helm.sh/chart: autoscale-operator-0.3.0
+  name: autoscale-operator-guard-forget
+spec:
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: |-
+      object.metadata.?annotations[?"autoscale.example.com/suppressed-replicas"].hasValue() && !request.?dryRun.orValue(false) && !object.metadata.?annotations[?"autoscale.example.com/suppressed-update"].orValue("").endsWith(" " + oldObject.metadata.resourceVersion) && (object.?spec.?replicas.orValue(1) != oldObject.?spec.?replicas.orValue(1) || object.metadata.?managedFields.orValue([]).exists(m,
+        m.manager == request.options.?fieldManager.orValue("") && !has(m.subresource) && "f:spec" in m.?fieldsV1.orValue({})))
+    name: a-deploy-follows-a-record
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+    - apiGroups:
+      - apps
+      apiVersions:
+      - v1
+      operations:
+      - UPDATE
+      resources:
+      - deployments
+      scope: '*'
+  mutations:
+  - jsonPatch:
+      expression: '[JSONPatch{op: "remove", path: "/metadata/annotations/autoscale.example.com~1suppressed-replicas"}]
+        + (object.metadata.?annotations[?"autoscale.example.com/suppressed-update"].hasValue()
+        ? [JSONPatch{op: "remove", path: "/metadata/annotations/autoscale.example.com~1suppressed-update"}]
+        : [])'
+    patchType: JSONPatch
+  reinvocationPolicy: Never
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicyBinding
@@ -974,6 +1026,20 @@ metadata:
   name: autoscale-operator-guard-omitted
 spec:
   policyName: autoscale-operator-guard-omitted
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: guard
+    app.kubernetes.io/instance: autoscale-operator
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: autoscale-operator
+    app.kubernetes.io/version: v0.3.0
+    helm.sh/chart: autoscale-operator-0.3.0
+  name: autoscale-operator-guard-forget
+spec:
+  policyName: autoscale-operator-guard-forget
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -1049,7 +1115,7 @@ spec:
   failurePolicy: Ignore
   matchConditions:
   - expression: |-
-      !has(object.metadata.deletionTimestamp) && request.userInfo.username != "system:serviceaccount:autoscale-operator-system:autoscale-operator" && !request.userInfo.?groups.orValue([]).exists(g, g in ["autoscale.example.com:break-glass"]) && (object.?spec.?replicas.orValue(1) != oldObject.?spec.?replicas.orValue(1) ? object.?spec.?replicas.orValue(1) != oldObject.?spec.?replicas.orValue(1) && object.?spec.?replicas.orValue(1) != 0 : object.metadata.?managedFields.orValue([]).exists(m,
+      !has(object.metadata.deletionTimestamp) && request.userInfo.username != "system:serviceaccount:autoscale-operator-system:autoscale-operator" && !request.userInfo.?groups.orValue([]).exists(g, g in ["autoscale.example.com:break-glass"]) && (object.?spec.?replicas.orValue(1) != oldObject.?spec.?replicas.orValue(1) ? object.?spec.?replicas.orValue(1) != oldObject.?spec.?replicas.orValue(1) && object.?spec.?replicas.orValue(1) != 0 : object.metadata.?annotations[?"autoscale.example.com/suppressed-update"].orValue("").endsWith(" " + oldObject.metadata.resourceVersion) || object.metadata.?managedFields.orValue([]).exists(m,
         !has(m.subresource) && "f:replicas" in m.?fieldsV1[?"f:spec"].orValue({}) &&
         (m.manager == request.options.?fieldManager.orValue("") &&
         (m.operation == "Apply" || m.manager == "kubectl-client-side-apply" &&
@@ -1087,12 +1153,13 @@ spec:
       == 0 && oldObject.?spec.?replicas.orValue(1) == 0 ? ". If this deploy removes
       the AutoScaler, as a rollback can, the workload then starts with the count that
       you applied. " + "Otherwise, leave replicas out of what you apply. " : ". Leave
-      replicas out of what you apply. To switch autoscaling off, delete the AutoScaler
-      and apply again. ") + (oldObject.?spec.?replicas.orValue(1) == 0 ? "To wake
-      it by hand, run: kubectl -n " + request.namespace + " scale deployments.apps/"
-      + request.name + " --replicas=1" : params.spec.held.split("/" + request.name
-      + "@ignoreZero/", 2).size() == 2 ? "To stop it, run: kubectl -n " + request.namespace
-      + " scale deployments.apps/" + request.name + " --replicas=0" + ". To scale
+      replicas out of what you apply. " + "If this deploy removes the AutoScaler,
+      a higher count is then applied; for a lower one, apply again. ") + (oldObject.?spec.?replicas.orValue(1)
+      == 0 ? "To wake it by hand, run: " + "kubectl -n " + request.namespace + " scale
+      deployments.apps/" + request.name + " --replicas=" + "1" : params.spec.held.split("/"
+      + request.name + "@ignoreZero/", 2).size() == 2 || object.metadata.?annotations[?"autoscale.example.com/suppressed-replicas"]
+      == optional.of("0") ? "To stop it, run: " + "kubectl -n " + request.namespace
+      + " scale deployments.apps/" + request.name + " --replicas=" + "0" + ". To scale
       by hand, pause the AutoScaler first" : "To scale by hand, " + variables.wayOut)'
     reason: Forbidden
   variables:
@@ -1116,6 +1183,94 @@ spec:
     name: wayOut
   - expression: 'oldObject.?spec.?replicas.orValue(1) == 0 ? "idle at 0" : string(oldObject.?spec.?replicas.orValue(1))'
     name: stored
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  labels:
+    app.kubernetes.io/component: guard
+    app.kubernetes.io/instance: autoscale-operator
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: autoscale-operator
+    app.kubernetes.io/version: v0.3.0
+    helm.sh/chart: autoscale-operator-0.3.0
+  name: autoscale-operator-guard-zero
+spec:
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: (object.?spec.?replicas.orValue(1) < oldObject.?spec.?replicas.orValue(1)
+      || object.metadata.?annotations[?"autoscale.example.com/suppressed-update"].orValue("").endsWith("
+      " + oldObject.metadata.resourceVersion)) && !has(object.metadata.deletionTimestamp)
+      && request.userInfo.username != "system:serviceaccount:autoscale-operator-system:autoscale-operator"
+      && !request.userInfo.?groups.orValue([]).exists(g, g in ["autoscale.example.com:break-glass"])
+      && (object.?spec.?replicas.orValue(1) == 0 && oldObject.?spec.?replicas.orValue(1)
+      > 0 && params.spec.held.split("/" + request.name + "=", 2).size() == 2 || params.spec.held.split("/"
+      + request.name + "@open/", 2).size() == 2 || params.spec.held.split("/" + request.name
+      + "@keep/", 2).size() == 2)
+    name: a-lower-count-was-asked-for
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+    - apiGroups:
+      - apps
+      apiVersions:
+      - v1
+      operations:
+      - UPDATE
+      resources:
+      - deployments
+      scope: '*'
+  paramKind:
+    apiVersion: autoscale.example.com/v1alpha1
+    kind: ScaleGuard
+  validations:
+  - expression: "false"
+    messageExpression: 'object.?spec.?replicas.orValue(1) == oldObject.?spec.?replicas.orValue(1)
+      ? "The AutoScaler of " + variables.workload + " is paused: the replica count
+      stays at " + string(oldObject.?spec.?replicas.orValue(1)) + ", and the rest
+      was applied. To change the count, run: " + variables.scale + "N" : !(params.spec.held.split("/"
+      + request.name + "=", 2).size() == 2) ? "This update lowers the replica count
+      of " + variables.workload + " from " + string(oldObject.?spec.?replicas.orValue(1))
+      + (object.?spec.?replicas.orValue(1) < 0 ? "" : " to " + string(object.?spec.?replicas.orValue(1)))
+      + " while its AutoScaler is paused or waiting. Leave replicas out of what you
+      apply. " + "To restore the count, run: " + variables.scale + string(oldObject.?spec.?replicas.orValue(1))
+      : object.?spec.?replicas.orValue(1) == 0 && oldObject.?spec.?replicas.orValue(1)
+      > 0 && (params.spec.held.split("/" + request.name + "@ignoreZero/", 2).size()
+      == 2 || params.spec.held.split("/" + request.name + "@idle/", 2).size() == 2
+      || params.spec.held.split("/" + request.name + "@woken/", 2).size() == 2) ?
+      "AutoScaler " + variables.holder + (params.spec.held.split("/" + request.name
+      + "@ignoreZero/", 2).size() == 2 ? " has scaleToZero.ignoreManifestZero" : "
+      has just woken its workload") + ", so this update does not stop " + variables.workload
+      + ": its pods are removed, and new ones start if there is work. Leave replicas
+      out of what you apply. " + "To stop it, run: " + "kubectl -n " + request.namespace
+      + " scale deployments.apps/" + request.name + " --replicas=" + "0" : "This update
+      stops " + variables.workload + ", and AutoScaler " + variables.holder + " does
+      not start it again. " + "If that is a mistake, leave replicas out of what you
+      apply, and run: " + variables.scale + string(oldObject.?spec.?replicas.orValue(1))'
+  variables:
+  - expression: request.name
+    name: key
+  - expression: 'variables.key.contains(":") ? variables.key.split(":")[0].split(".")[0]
+      + " " + request.namespace + "/" + variables.key.split(":")[1] : "Deployment
+      " + request.namespace + "/" + variables.key'
+    name: workload
+  - expression: params.spec.held.split("/" + variables.key + "=", 2)[1].split("/",
+      2)[0]
+    name: entry
+  - expression: 'variables.entry == "" ? variables.key : variables.entry'
+    name: holder
+  - expression: '"pause it first: kubectl autoscaler pause " + variables.holder +
+      " -n " + request.namespace + " (without the plugin: kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --field-manager=autoscaler-cli
+      --type=merge -p ''{\"spec\":{\"paused\":true,\"pausedUntil\":null}}'')" + ".
+      If the operator is down, run: kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      --all"'
+    name: wayOut
+  - expression: '"kubectl -n " + request.namespace + " scale deployments.apps/" +
+      request.name + " --replicas="'
+    name: scale
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -1977,6 +2132,26 @@ spec:
     parameterNotFoundAction: Allow
     selector: {}
   policyName: autoscale-operator-guard-deployments
+  validationActions:
+  - Warn
+  - Audit
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: guard
+    app.kubernetes.io/instance: autoscale-operator
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: autoscale-operator
+    app.kubernetes.io/version: v0.3.0
+    helm.sh/chart: autoscale-operator-0.3.0
+  name: autoscale-operator-guard-zero
+spec:
+  paramRef:
+    parameterNotFoundAction: Allow
+    selector: {}
+  policyName: autoscale-operator-guard-zero
   validationActions:
   - Warn
   - Audit

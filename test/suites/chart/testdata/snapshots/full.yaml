@@ -1372,12 +1372,13 @@ spec:
       == 0 && oldObject.?spec.?replicas.orValue(1) == 0 ? ". If this deploy removes
       the AutoScaler, as a rollback can, the workload then starts with the count that
       you applied. " + "Otherwise, leave replicas out of what you apply. " : ". Leave
-      replicas out of what you apply. To switch autoscaling off, delete the AutoScaler
+      replicas out of what you apply. " + "To switch autoscaling off, delete the AutoScaler
       and apply again. ") + (oldObject.?spec.?replicas.orValue(1) == 0 ? "To wake
-      it by hand, run: kubectl -n " + request.namespace + " scale deployments.apps/"
-      + request.name + " --replicas=1" : params.spec.held.split("/" + request.name
-      + "@ignoreZero/", 2).size() == 2 ? "To stop it, run: kubectl -n " + request.namespace
-      + " scale deployments.apps/" + request.name + " --replicas=0" + ". To scale
+      it by hand, run: " + "kubectl -n " + request.namespace + " scale deployments.apps/"
+      + request.name + " --replicas=" + "1" : params.spec.held.split("/" + request.name
+      + "@ignoreZero/", 2).size() == 2 || object.metadata.?annotations[?"autoscale.example.com/suppressed-replicas"]
+      == optional.of("0") ? "To stop it, run: " + "kubectl -n " + request.namespace
+      + " scale deployments.apps/" + request.name + " --replicas=" + "0" + ". To scale
       by hand, pause the AutoScaler first" : "To scale by hand, " + variables.wayOut)'
     reason: Forbidden
   variables:
@@ -1416,12 +1417,16 @@ metadata:
 spec:
   failurePolicy: Ignore
   matchConditions:
-  - expression: object.?spec.?replicas.orValue(1) == 0 && oldObject.?spec.?replicas.orValue(1)
-      > 0 && params.spec.held.split("/" + request.name + "@ignoreZero/", 2).size()
-      == 2 && !has(object.metadata.deletionTimestamp) && request.userInfo.username
-      != "system:serviceaccount:autoscale-operator-system:scaler" && !request.userInfo.?groups.orValue([]).exists(g,
-      g in ["platform-admins"])
-    name: a-zero-that-is-no-stop
+  - expression: (object.?spec.?replicas.orValue(1) < oldObject.?spec.?replicas.orValue(1)
+      || object.metadata.?annotations[?"autoscale.example.com/suppressed-update"].orValue("").endsWith("
+      " + oldObject.metadata.resourceVersion)) && !has(object.metadata.deletionTimestamp)
+      && request.userInfo.username != "system:serviceaccount:autoscale-operator-system:scaler"
+      && !request.userInfo.?groups.orValue([]).exists(g, g in ["platform-admins"])
+      && (object.?spec.?replicas.orValue(1) == 0 && oldObject.?spec.?replicas.orValue(1)
+      > 0 && params.spec.held.split("/" + request.name + "=", 2).size() == 2 || params.spec.held.split("/"
+      + request.name + "@open/", 2).size() == 2 || params.spec.held.split("/" + request.name
+      + "@keep/", 2).size() == 2)
+    name: a-lower-count-was-asked-for
   matchConstraints:
     matchPolicy: Equivalent
     namespaceSelector:
@@ -1450,11 +1455,28 @@ spec:
     kind: ScaleGuard
   validations:
   - expression: "false"
-    messageExpression: '"AutoScaler " + variables.holder + " has scaleToZero.ignoreManifestZero,
-      so this update does not stop " + variables.workload + ": its pods are removed,
-      and new ones start if there is work. Leave replicas out of what you apply. "
-      + "To stop it, run: kubectl -n " + request.namespace + " scale deployments.apps/"
-      + request.name + " --replicas=0"'
+    messageExpression: 'object.?spec.?replicas.orValue(1) == oldObject.?spec.?replicas.orValue(1)
+      ? "The AutoScaler of " + variables.workload + " is paused: the replica count
+      stays at " + string(oldObject.?spec.?replicas.orValue(1)) + ", and the rest
+      was applied. To change the count, run: " + variables.scale + "N" : !(params.spec.held.split("/"
+      + request.name + "=", 2).size() == 2) ? "This update lowers the replica count
+      of " + variables.workload + " from " + string(oldObject.?spec.?replicas.orValue(1))
+      + (object.?spec.?replicas.orValue(1) < 0 ? "" : " to " + string(object.?spec.?replicas.orValue(1)))
+      + " while its AutoScaler is paused or waiting. Leave replicas out of what you
+      apply. " + "To restore the count, run: " + variables.scale + string(oldObject.?spec.?replicas.orValue(1))
+      : object.?spec.?replicas.orValue(1) == 0 && oldObject.?spec.?replicas.orValue(1)
+      > 0 && (params.spec.held.split("/" + request.name + "@ignoreZero/", 2).size()
+      == 2 || params.spec.held.split("/" + request.name + "@idle/", 2).size() == 2
+      || params.spec.held.split("/" + request.name + "@woken/", 2).size() == 2) ?
+      "AutoScaler " + variables.holder + (params.spec.held.split("/" + request.name
+      + "@ignoreZero/", 2).size() == 2 ? " has scaleToZero.ignoreManifestZero" : "
+      has just woken its workload") + ", so this update does not stop " + variables.workload
+      + ": its pods are removed, and new ones start if there is work. Leave replicas
+      out of what you apply. " + "To stop it, run: " + "kubectl -n " + request.namespace
+      + " scale deployments.apps/" + request.name + " --replicas=" + "0" : "This update
+      stops " + variables.workload + ", and AutoScaler " + variables.holder + " does
+      not start it again. " + "If that is a mistake, leave replicas out of what you
+      apply, and run: " + variables.scale + string(oldObject.?spec.?replicas.orValue(1))'
   variables:
   - expression: request.name
     name: key
@@ -1474,6 +1496,9 @@ spec:
       If the operator is down, run: kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
       --all"'
     name: wayOut
+  - expression: '"kubectl -n " + request.namespace + " scale deployments.apps/" +
+      request.name + " --replicas="'
+    name: scale
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -1604,14 +1629,15 @@ spec:
       == 0 && oldObject.?spec.?nodes.?size.orValue(-1) == 0 ? ". If this deploy removes
       the AutoScaler, as a rollback can, the workload then starts with the count that
       you applied. " + "Otherwise, leave nodes.size out of what you apply. " : ".
-      Leave nodes.size out of what you apply. To switch autoscaling off, delete the
-      AutoScaler and apply again. ") + (oldObject.?spec.?nodes.?size.orValue(-1) ==
-      0 ? "To wake it by hand, run: kubectl -n " + request.namespace + " scale memcacheds.cache.example.com/"
-      + request.name + " --replicas=1" : params.spec.held.split("/Memcached.cache.example.com:"
-      + request.name + "@ignoreZero/", 2).size() == 2 ? "To stop it, run: kubectl
-      -n " + request.namespace + " scale memcacheds.cache.example.com/" + request.name
-      + " --replicas=0" + ". To scale by hand, pause the AutoScaler first" : "To scale
-      by hand, " + variables.wayOut)'
+      Leave nodes.size out of what you apply. " + "To switch autoscaling off, delete
+      the AutoScaler and apply again. ") + (oldObject.?spec.?nodes.?size.orValue(-1)
+      == 0 ? "To wake it by hand, run: " + "kubectl -n " + request.namespace + " scale
+      memcacheds.cache.example.com/" + request.name + " --replicas=" + "1" : params.spec.held.split("/Memcached.cache.example.com:"
+      + request.name + "@ignoreZero/", 2).size() == 2 || object.metadata.?annotations[?"autoscale.example.com/suppressed-replicas"]
+      == optional.of("0") ? "To stop it, run: " + "kubectl -n " + request.namespace
+      + " scale memcacheds.cache.example.com/" + request.name + " --replicas=" + "0"
+      + ". To scale by hand, pause the AutoScaler first" : "To scale by hand, " +
+      variables.wayOut)'
     reason: Forbidden
   variables:
   - expression: '"Memcached.cache.example.com:" + request.name'
@@ -1649,12 +1675,17 @@ metadata:
 spec:
   failurePolicy: Ignore
   matchConditions:
-  - expression: object.?spec.?nodes.?size.orValue(-1) == 0 && oldObject.?spec.?nodes.?size.orValue(-1)
-      > 0 && params.spec.held.split("/Memcached.cache.example.com:" + request.name
-      + "@ignoreZero/", 2).size() == 2 && !has(object.metadata.deletionTimestamp)
+  - expression: (object.?spec.?nodes.?size.orValue(-1) < oldObject.?spec.?nodes.?size.orValue(-1)
+      || object.metadata.?annotations[?"autoscale.example.com/suppressed-update"].orValue("").endsWith("
+      " + oldObject.metadata.resourceVersion)) && !has(object.metadata.deletionTimestamp)
       && request.userInfo.username != "system:serviceaccount:autoscale-operator-system:scaler"
       && !request.userInfo.?groups.orValue([]).exists(g, g in ["platform-admins"])
-    name: a-zero-that-is-no-stop
+      && (object.?spec.?nodes.?size.orValue(-1) == 0 && oldObject.?spec.?nodes.?size.orValue(-1)
+      > 0 && params.spec.held.split("/" + "Memcached.cache.example.com:" + request.name
+      + "=", 2).size() == 2 || params.spec.held.split("/Memcached.cache.example.com:"
+      + request.name + "@open/", 2).size() == 2 || params.spec.held.split("/Memcached.cache.example.com:"
+      + request.name + "@keep/", 2).size() == 2)
+    name: a-lower-count-was-asked-for
   matchConstraints:
     matchPolicy: Equivalent
     namespaceSelector:
@@ -1683,11 +1714,29 @@ spec:
     kind: ScaleGuard
   validations:
   - expression: "false"
-    messageExpression: '"AutoScaler " + variables.holder + " has scaleToZero.ignoreManifestZero,
-      so this update does not stop " + variables.workload + ": its pods are removed,
-      and new ones start if there is work. Leave nodes.size out of what you apply.
-      " + "To stop it, run: kubectl -n " + request.namespace + " scale memcacheds.cache.example.com/"
-      + request.name + " --replicas=0"'
+    messageExpression: 'object.?spec.?nodes.?size.orValue(-1) == oldObject.?spec.?nodes.?size.orValue(-1)
+      ? "The AutoScaler of " + variables.workload + " is paused: the replica count
+      stays at " + string(oldObject.?spec.?nodes.?size.orValue(-1)) + ", and the rest
+      was applied. To change the count, run: " + variables.scale + "N" : !(params.spec.held.split("/"
+      + "Memcached.cache.example.com:" + request.name + "=", 2).size() == 2) ? "This
+      update lowers the replica count of " + variables.workload + " from " + string(oldObject.?spec.?nodes.?size.orValue(-1))
+      + (object.?spec.?nodes.?size.orValue(-1) < 0 ? "" : " to " + string(object.?spec.?nodes.?size.orValue(-1)))
+      + " while its AutoScaler is paused or waiting. Leave nodes.size out of what
+      you apply. " + "To restore the count, run: " + variables.scale + string(oldObject.?spec.?nodes.?size.orValue(-1))
+      : object.?spec.?nodes.?size.orValue(-1) == 0 && oldObject.?spec.?nodes.?size.orValue(-1)
+      > 0 && (params.spec.held.split("/Memcached.cache.example.com:" + request.name
+      + "@ignoreZero/", 2).size() == 2 || params.spec.held.split("/Memcached.cache.example.com:"
+      + request.name + "@idle/", 2).size() == 2 || params.spec.held.split("/Memcached.cache.example.com:"
+      + request.name + "@woken/", 2).size() == 2) ? "AutoScaler " + variables.holder
+      + (params.spec.held.split("/Memcached.cache.example.com:" + request.name + "@ignoreZero/",
+      2).size() == 2 ? " has scaleToZero.ignoreManifestZero" : " has just woken its
+      workload") + ", so this update does not stop " + variables.workload + ": its
+      pods are removed, and new ones start if there is work. Leave nodes.size out
+      of what you apply. " + "To stop it, run: " + "kubectl -n " + request.namespace
+      + " scale memcacheds.cache.example.com/" + request.name + " --replicas=" + "0"
+      : "This update stops " + variables.workload + ", and AutoScaler " + variables.holder
+      + " does not start it again. " + "If that is a mistake, leave nodes.size out
+      of what you apply, and run: " + variables.scale + string(oldObject.?spec.?nodes.?size.orValue(-1))'
   variables:
   - expression: '"Memcached.cache.example.com:" + request.name'
     name: key
@@ -1707,6 +1756,9 @@ spec:
       If the operator is down, run: kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
       --all"'
     name: wayOut
+  - expression: '"kubectl -n " + request.namespace + " scale memcacheds.cache.example.com/"
+      + request.name + " --replicas="'
+    name: scale
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
