@@ -1,6 +1,7 @@
 package status
 
 import (
+	"reflect"
 	"slices"
 	"time"
 
@@ -22,10 +23,10 @@ const newsInterval = time.Minute
 func (o *Outcome) WorthWriting(next *v1alpha1.AutoScalerStatus) bool {
 	before := &o.AutoScaler.Status
 	if before.LastDecision == nil || next.LastDecision == nil {
-		return !apiequality.Semantic.DeepEqual(before, next)
+		return !isSame(before, next)
 	}
 	age := o.Now.Sub(before.LastDecision.Time.Time)
-	if isNews(before, next, age) || !apiequality.Semantic.DeepEqual(before, o.withoutLoad(next)) {
+	if isNews(before, next, age) || !isSame(before, o.withoutLoad(next)) {
 		return true
 	}
 	if age < spec.RefreshInterval {
@@ -39,7 +40,12 @@ func (o *Outcome) WorthWriting(next *v1alpha1.AutoScalerStatus) bool {
 	if age < 2*spec.RefreshInterval && shortageMayReturn(before, next) {
 		return false
 	}
-	return !apiequality.Semantic.DeepEqual(withoutDecisionTimes(before), withoutDecisionTimes(next))
+	return !isSame(withoutDecisionTimes(before), withoutDecisionTimes(next))
+}
+
+// isSame reports whether two statuses would be stored alike. Most are identical, which is much cheaper to find out.
+func isSame(a, b *v1alpha1.AutoScalerStatus) bool {
+	return reflect.DeepEqual(a, b) || apiequality.Semantic.DeepEqual(a, b)
 }
 
 // isNews reports whether a person on call should see a change of the load before the next refresh.

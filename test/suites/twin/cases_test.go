@@ -234,8 +234,9 @@ var furtherCases = []twinCase{
 	{
 		name:     "the pods of a new version crash in a loop",
 		replicas: 10, load: 5.8, app: slowStarter,
-		steps: []step{beginRollout(withFault(podmodel.CrashLoop))},
-		want:  likeHPA(10),
+		steps: []step{beginRollout(withFault(podmodel.CrashLoop)), outlastWindow},
+		// The HPA stays at 10, of which 8 serve.
+		want: keepsServing(8, 10),
 	},
 	{
 		name:     "3 of 10 pods are evicted",
