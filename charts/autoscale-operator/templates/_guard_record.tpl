@@ -15,28 +15,63 @@ it if the same deploy removes the AutoScaler. */ -}}
 {{ include "autoscale-operator.guard.suppressedUpdate" "object" }}.orValue("").endsWith(" " + oldObject.metadata.resourceVersion)
 {{- end -}}
 
-{{- /* The mutation that writes the record. CEL has no clock, but the API server has just dated the entry of
-managedFields that owns the new count. A count that left the manifest gets no record: it has no owner, or is
-missing from what kubectl has applied. A dry run leaves a record of the same count alone, or Flux would see a change at every reconcile. */ -}}
+{{- /* A deploy leaves the count as it is, so the record of an earlier one is outdated. A deploy is an update of the
+spec, or one by a writer of the count. A dry run keeps the record, as it does below. */ -}}
+{{- define "autoscale-operator.guard.outdatesRecord" -}}
+{{ include "autoscale-operator.guard.suppressedReplicas" "object" }}.hasValue() && {{ .old }} >= 0 &&
+!request.?dryRun.orValue(false) && !{{ include "autoscale-operator.guard.justSuppressed" . }} &&
+(object.spec != oldObject.spec ||
+object.metadata.?managedFields.orValue([]).exists(m, m.manager == request.options.?fieldManager.orValue("") && {{ .owns }}) ||
+oldObject.metadata.?managedFields.orValue([]).exists(m, m.manager == request.options.?fieldManager.orValue("") && {{ .owns }}))
+{{- end -}}
+
+{{- /* The patches that remove the record. */ -}}
+{{- define "autoscale-operator.guard.removeRecord" -}}
+["replicas", "update"].filter(name, object.metadata.?annotations[?("autoscale.example.com/suppressed-" + name)].hasValue())
+.map(name, JSONPatch{op: "remove", path: "/metadata/annotations/autoscale.example.com~1suppressed-" + name})
+{{- end -}}
+
+{{- /* The variables of recordCount:
+
+  asks     the request asks for another count. One that left the manifest has no owner, or is missing from
+           what kubectl has applied.
+  time     CEL has no clock, but the API server has just dated the entry of managedFields that owns the count.
+  repeats  the stored record stays. Otherwise a controller that insists on its count would be woken by its own
+           update for ever, and Flux's dry run would find a change at every reconcile.
+*/ -}}
+{{- define "autoscale-operator.guard.recordVariables" -}}
+{{- $stored := include "autoscale-operator.guard.suppressedUpdate" "oldObject" -}}
+- name: asks
+  expression: >-
+    {{ .new }} != {{ .old }} && {{ .new }} >= 0 && object.metadata.?managedFields.orValue([]).exists(m, {{ .owns }}) &&
+    (!{{ include "autoscale-operator.guard.lastApplied" "oldObject" }}.orValue("").contains({{ .field }}) ||
+    {{ include "autoscale-operator.guard.lastApplied" "object" }}.orValue({{ .field }}).contains({{ .field }}))
+- name: time
+  expression: >-
+    string(object.metadata.managedFields.filter(m, {{ .owns }})[0].?time.orValue("1970-01-01T00:00:00Z"))
+- name: repeats
+  expression: >-
+    {{ include "autoscale-operator.guard.suppressedReplicas" "oldObject" }} == optional.of(string({{ .new }})) && {{ $stored }}.hasValue() &&
+    (request.?dryRun.orValue(false) || {{ $stored }}.value().startsWith(variables.time.substring(0, size("2006-01-02T15:04"))))
+{{- end -}}
+
 {{- define "autoscale-operator.guard.recordCount" -}}
 - patchType: JSONPatch
   jsonPatch:
     expression: >-
-      {{ .new }} < 0 || !object.metadata.?managedFields.orValue([]).exists(m, {{ .owns }}) ||
-      {{ include "autoscale-operator.guard.lastApplied" "oldObject" }}.orValue("").contains({{ .field }}) &&
-      !{{ include "autoscale-operator.guard.lastApplied" "object" }}.orValue({{ .field }}).contains({{ .field }}) ||
-      request.?dryRun.orValue(false) && {{ include "autoscale-operator.guard.suppressedReplicas" "object" }} == optional.of(string({{ .new }})) ? [] :
+      !variables.asks ?
+      {{- include "autoscale-operator.guard.removeRecord" . | nindent 6 }} :
       (has(object.metadata.annotations) ? [] : [JSONPatch{op: "add", path: "/metadata/annotations", value: {}}]) +
       [JSONPatch{op: "add", path: "/metadata/annotations/autoscale.example.com~1suppressed-replicas", value: string({{ .new }})},
-      JSONPatch{op: "add", path: "/metadata/annotations/autoscale.example.com~1suppressed-update",
-      value: string(object.metadata.managedFields.filter(m, {{ .owns }})[0].?time.orValue("")) + " " + oldObject.metadata.resourceVersion}]
+      JSONPatch{op: "add", path: "/metadata/annotations/autoscale.example.com~1suppressed-update", value: variables.repeats ?
+      {{ include "autoscale-operator.guard.suppressedUpdate" "oldObject" }}.value() : variables.time + " " + oldObject.metadata.resourceVersion}]
 {{- end -}}
 
-{{- define "autoscale-operator.guard.forgetPolicy" -}}
-{{- $name := printf "%s-forget%s" .guard .suffix -}}
+{{- define "autoscale-operator.guard.recordPolicy" -}}
+{{- $name := printf "%s-record%s" .guard .suffix -}}
 ---
-# Removes the record of an earlier deploy's count at the next deploy, whether or not the workload is still
-# held. A deploy is an update that changes the count, or one by a field manager of the spec.
+# Keeps the record true, whether or not the workload is held. A change of the count that goes through removes the
+# record. If this request has just written it, the change is another mutation's, and is undone.
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy
 metadata:
@@ -44,22 +79,20 @@ metadata:
   {{- include "autoscale-operator.guard.labels" .root | nindent 2 }}
 spec:
   failurePolicy: Ignore
-  reinvocationPolicy: Never
+  reinvocationPolicy: IfNeeded
   {{- include "autoscale-operator.guard.updates" . | nindent 2 }}
   matchConditions:
-  - name: a-deploy-follows-a-record
+  # Mutations run in any order, and only one that has matched is invoked again.
+  - name: another-count-was-asked-for
     expression: >-
-      {{ include "autoscale-operator.guard.suppressedReplicas" "object" }}.hasValue() && !request.?dryRun.orValue(false) &&
-      !{{ include "autoscale-operator.guard.justSuppressed" . }} &&
-      ({{ .new }} != {{ .old }} || object.metadata.?managedFields.orValue([]).exists(m,
-        m.manager == request.options.?fieldManager.orValue("") && !has(m.subresource) && "f:spec" in m.?fieldsV1.orValue({})))
+      {{ .new }} != {{ .old }} || {{ include "autoscale-operator.guard.justSuppressed" . }}
   mutations:
   - patchType: JSONPatch
     jsonPatch:
       expression: >-
-        [JSONPatch{op: "remove", path: "/metadata/annotations/autoscale.example.com~1suppressed-replicas"}] +
-        ({{ include "autoscale-operator.guard.suppressedUpdate" "object" }}.hasValue() ?
-        [JSONPatch{op: "remove", path: "/metadata/annotations/autoscale.example.com~1suppressed-update"}] : [])
+        {{ include "autoscale-operator.guard.justSuppressed" . }} ?
+        [JSONPatch{op: "add", path: "/{{ join "/" .path }}", value: {{ .old }}}] :
+        {{- include "autoscale-operator.guard.removeRecord" . | nindent 8 }}.filter(patch, {{ .new }} != {{ .old }})
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicyBinding

@@ -90,20 +90,10 @@ matchConstraints:
 {{- define "autoscale-operator.guard.foreignChange" -}}
 - name: foreign-change-of-a-held-count
   expression: >-
-    {{- if .preserves }}
-    {{ .new }} != {{ .old }} &&
-    {{- else }}
     {{- include "autoscale-operator.guard.changed" . | nindent 4 }} &&
-    {{- end }}
     !has(object.metadata.deletionTimestamp) &&
     {{- include "autoscale-operator.guard.foreign" .root | nindent 4 }} &&
-    {{- if .preserves }}
-    ({{ include "autoscale-operator.guard.changed" . }} && {{ include "autoscale-operator.guard.hasEntry" .protected }} ||
-    {{- include "autoscale-operator.guard.ignoredZero" . | nindent 4 }} ||
-    {{ .new }} < {{ .old }} && {{ include "autoscale-operator.guard.hasEntry" .keep }})
-    {{- else }}
     {{- include "autoscale-operator.guard.hasEntry" .protected | nindent 4 }}
-    {{- end }}
 {{- end -}}
 
 {{- /* Puts the stored count back. A custom resource gets a JSON patch, which unlike an apply
@@ -179,11 +169,25 @@ metadata:
   {{- include "autoscale-operator.guard.labels" .root | nindent 2 }}
 spec:
   {{- include "autoscale-operator.guard.parameter" .root | nindent 2 }}
-  # Another mutation may change the count after this one.
-  reinvocationPolicy: IfNeeded
+  # A second invocation would see the count that the first has put back, and remove the record.
+  reinvocationPolicy: Never
   {{- include "autoscale-operator.guard.updates" . | nindent 2 }}
   matchConditions:
-  {{- include "autoscale-operator.guard.foreignChange" . | nindent 2 }}
+  - name: foreign-deploy-of-a-held-count
+    expression: >-
+      ({{ .new }} != {{ .old }} ||
+      {{- include "autoscale-operator.guard.outdatesRecord" . | nindent 6 }}) &&
+      !has(object.metadata.deletionTimestamp) &&
+      {{- include "autoscale-operator.guard.foreign" .root | nindent 6 }} &&
+      ({{ .new }} == {{ .old }} ?
+      {{ include "autoscale-operator.guard.held" .key }} ||
+      {{ include "autoscale-operator.guard.hasEntry" .open }} ||
+      {{ include "autoscale-operator.guard.hasEntry" .keep }} :
+      {{ include "autoscale-operator.guard.changed" . }} && {{ include "autoscale-operator.guard.hasEntry" .protected }} ||
+      {{- include "autoscale-operator.guard.ignoredZero" . | nindent 6 }} ||
+      {{ .new }} < {{ .old }} && {{ include "autoscale-operator.guard.hasEntry" .keep }})
+  variables:
+  {{- include "autoscale-operator.guard.recordVariables" . | nindent 2 }}
   mutations:
   {{- include "autoscale-operator.guard.recordCount" . | nindent 2 }}
   {{- include "autoscale-operator.guard.keepCount" . | nindent 2 }}

@@ -31,7 +31,7 @@ with the cheap parts first, because the API server evaluates all conditions of a
 {{- if $preserve }}
 {{ include "autoscale-operator.guard.preservePolicy" $workload }}
 {{ include "autoscale-operator.guard.omittedPolicy" $workload }}
-{{ include "autoscale-operator.guard.forgetPolicy" $workload }}
+{{ include "autoscale-operator.guard.recordPolicy" $workload }}
 {{- end }}
 {{- if ne $update "Off" }}
 {{ include "autoscale-operator.guard.updatePolicy" (dict "workload" $workload "mode" $update) }}

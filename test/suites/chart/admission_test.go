@@ -141,7 +141,7 @@ func TestModesOfTheGuard(t *testing.T) {
 	t.Run("Preserve replaces the count and warns", func(t *testing.T) {
 		got, mutating := guard(t, render(t))
 		assert.Equal(t, defaults, got)
-		assert.ElementsMatch(t, []string{"preserve", "omitted", "forget"}, mutating)
+		assert.ElementsMatch(t, []string{"preserve", "omitted", "record"}, mutating)
 	})
 	t.Run("Preserve lets releases through where the API server has no MutatingAdmissionPolicy", func(t *testing.T) {
 		objects, err := chart.Render(oldest, nil)
@@ -189,7 +189,7 @@ func TestTheGuardKnowsTheAccountOfThePods(t *testing.T) {
 
 func TestFC37_RulesAboutOtherKindsFailOpen(t *testing.T) {
 	// These policies cover Deployments without an AutoScaler.
-	withoutParameter := []string{"autoscale-operator-guard-omitted", "autoscale-operator-guard-forget"}
+	withoutParameter := []string{"autoscale-operator-guard-omitted", "autoscale-operator-guard-record"}
 	objects := render(t, "guard.exemptNamespaces={kube-system}")
 	checkPolicy := func(name string, failure *admissionv1.FailurePolicyType, param *admissionv1.ParamKind, match *admissionv1.MatchResources) {
 		assert.Empty(t, match.ObjectSelector, "%s: writers could bypass a label selector", name)

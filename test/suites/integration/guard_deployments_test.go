@@ -99,18 +99,24 @@ func TestFC33_WhatDoesNotChangeTheCountPassesWithoutAWord(t *testing.T) {
 	assert.Equal(t, int32(5), h.replicas(), "a new Deployment has its own count")
 }
 
-// When a writer already owns the field through an update, its reverted change leaves no trace.
-func TestAWriterThatOwnsTheFieldIsKeptFromChangingItWithoutNotice(t *testing.T) {
+// A controller that insists on its count updates the Deployment whenever that changes, so its updates must soon
+// store nothing. The record is renewed when the minute changes.
+func TestAWriterThatRepeatsItsCountStoresNothing(t *testing.T) {
 	h := newHarness(t)
 	u := h.as(person)
 	h.deployment(2)
 	require.NoError(t, h.patch(u, `{"spec":{"replicas":3}}`))
 	h.hold("guard", "web=scaler")
-	before := h.getDeployment().Generation
 	require.NoError(t, h.patch(u, `{"spec":{"replicas":9}}`))
-	assert.Empty(t, u.Warnings())
-	assert.Equal(t, int32(3), h.replicas())
-	assert.Equal(t, before, h.getDeployment().Generation, "nothing was stored")
+	assert.NotEmpty(t, u.Warnings())
+	before := h.getDeployment().Generation
+	for range 10 {
+		require.NoError(t, h.patch(u, `{"spec":{"replicas":9}}`))
+	}
+	d := h.getDeployment()
+	assert.Equal(t, int32(3), *d.Spec.Replicas)
+	assert.Equal(t, "9", d.Annotations["autoscale.example.com/suppressed-replicas"])
+	assert.LessOrEqual(t, d.Generation, before+1)
 }
 
 // Another mutation sets the count during admission. The guard restores it if the request also
@@ -145,7 +151,7 @@ spec: {policyName: another-mutation}
 	require.NoError(t, h.patch(u, `{"metadata":{"labels":{"team":"shop"}}}`))
 	warnings := strings.Join(u.Warnings(), "\n")
 	if h.replicas() == 3 { // mutations run in any order, and ours ran second
-		assert.Empty(t, warnings)
+		assert.NotContains(t, warnings, "would become")
 		return
 	}
 	assert.Equal(t, int32(42), h.replicas())

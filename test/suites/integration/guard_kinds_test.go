@@ -365,7 +365,7 @@ func testPreservedCounts(t *testing.T) {
 	eachApply(t, "records the count of the last deploy", func(g *guarded, flags []string) {
 		g.mustDeploy("1", 3, flags...)
 		g.holdWith()
-		began := time.Now().Truncate(time.Second)
+		began := time.Now().Truncate(time.Minute)
 		for _, replicas := range []int32{6, 6, 2} {
 			g.mustDeploy("2", replicas, flags...)
 			asked, at, found := g.view().SuppressedUpdate()
@@ -379,6 +379,11 @@ func testPreservedCounts(t *testing.T) {
 		g.mustDeploy("3", 3, flags...)
 		_, _, found = g.view().SuppressedUpdate()
 		assert.False(g, found, "a deploy that is applied whole removes it")
+
+		g.mustDeploy("4", 6, flags...)
+		g.mustDeploy("5", 0, flags...)
+		_, _, found = g.view().SuppressedUpdate()
+		assert.False(g, found, "so does a change of the count that goes through")
 	})
 
 	eachApply(t, "keeps a count that is left out even if it is not held", func(g *guarded, flags []string) {
