@@ -83,8 +83,14 @@ spec:
   {{- include "autoscale-operator.guard.updates" . | nindent 2 }}
   matchConditions:
   # Mutations run in any order, and only one that has matched is invoked again.
+  {{- if not .builtin }}
+  # The API server rejects any mutation of a kind that is seconds old, so a workload without a record must not match.
+  {{- end }}
   - name: another-count-was-asked-for
     expression: >-
+      {{- if not .builtin }}
+      {{ include "autoscale-operator.guard.suppressedReplicas" "object" }}.hasValue() &&
+      {{- end }}
       {{ .new }} != {{ .old }} || {{ include "autoscale-operator.guard.justSuppressed" . }}
   mutations:
   - patchType: JSONPatch

@@ -69,11 +69,11 @@ func (f *Facts) RecordWhileYielding(to *binding.ManagerError, c *v1alpha1.Conten
 }
 
 // wakeReplicas returns the count of a deploy that was just undone, which may be the one that removes the
-// AutoScaler, or else the lowest count of the awake workload.
+// AutoScaler, or else the predecessor's count or the lowest one of the awake workload.
 func (f *Facts) wakeReplicas(c *v1alpha1.Contention) int32 {
 	if c != nil && c.From == 0 && c.Manager != "" {
 		return max(1, c.To)
 	}
 	s := &f.AutoScaler.Spec
-	return max(1, s.MinReplicas, ptr.Deref(s.ScaleToZero, v1alpha1.ScaleToZero{}).MinActiveReplicas)
+	return max(1, f.Claim.Inherited, s.MinReplicas, ptr.Deref(s.ScaleToZero, v1alpha1.ScaleToZero{}).MinActiveReplicas)
 }
