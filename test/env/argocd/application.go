@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"path/filepath"
+	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -16,7 +17,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-const refreshAnnotation = "argocd.argoproj.io/refresh"
+const (
+	refreshAnnotation = "argocd.argoproj.io/refresh"
+	// refreshInterval replaces Argo CD's own of two minutes, after which it notices a change that it has missed.
+	refreshInterval = 5 * time.Second
+)
 
 // Application is an Argo CD Application with a Git repository of its own. It syncs only when told to, so
 // that a test decides when self-healing happens. It is not safe for concurrent use.
@@ -86,7 +91,17 @@ func (a *Application) Refresh(ctx context.Context) (Status, error) {
 
 // Await waits for a status. If the context ends first, it returns the last one with the error.
 func (a *Application) Await(ctx context.Context, done func(Status) bool) (Status, error) {
-	return a.await(ctx, func(o *stored) bool { return done(o.Status) })
+	for {
+		watchCtx, cancel := context.WithTimeout(ctx, refreshInterval)
+		status, err := a.await(watchCtx, func(o *stored) bool { return done(o.Status) })
+		cancel()
+		if err == nil {
+			return status, nil
+		}
+		if _, refreshErr := a.Refresh(ctx); refreshErr != nil {
+			return status, errors.Join(err, refreshErr)
+		}
+	}
 }
 
 // Delete deletes the Application and leaves its objects.

@@ -55,14 +55,6 @@ func rollbackTo(name string, first release) *change {
 	}}
 }
 
-// appliesTo leaves out the cells that are meaningless, or the same as another.
-func (c *change) appliesTo(s *state) bool {
-	if s == waiting {
-		return c != toHPA && c != rollbackToCount
-	}
-	return c != fromHPA
-}
-
 // deployDryRun is the first of the two commits that replace an AutoScaler with a new HPA.
 func (s *service) deployDryRun() {
 	s.Helper()

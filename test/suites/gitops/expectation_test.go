@@ -13,6 +13,21 @@ type cell struct {
 	change    *change
 }
 
+// exists is false for the cells that are meaningless, or the same as another.
+func (c cell) exists() bool {
+	switch c.change {
+	case fromHPA:
+		return c.state == waiting
+	case toHPA:
+		return c.state != waiting
+	case rollbackToCount:
+		// A revert in Git sends the same requests as toHigherCount.
+		return c.state != waiting && !c.tool.heals
+	default:
+		return true
+	}
+}
+
 // inGit returns a release as the users of the cell's tool have it.
 func (c cell) inGit(r release) release {
 	if c.tool.ignoresReplicas && r.replicas == nil {

@@ -15,8 +15,7 @@ func testMatrix(bed *testbed) {
 	for _, change := range changes {
 		for _, state := range states {
 			for _, tool := range tools {
-				if change.appliesTo(state) {
-					c := cell{preserves: bed.preserves, tool: tool, state: state, change: change}
+				if c := (cell{preserves: bed.preserves, tool: tool, state: state, change: change}); c.exists() {
 					bed.run(path.Join(tool.name, state.name, change.name), tool, c.test)
 				}
 			}

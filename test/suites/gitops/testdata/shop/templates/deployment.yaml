@@ -8,6 +8,9 @@ metadata:
 spec:
   # The test replaces the next line with the snippet in docs/tasks/gitops.md.
   REPLICAS
+  # A rollout in one step saves requests.
+  strategy:
+    rollingUpdate: {maxSurge: 100%}
   selector:
     matchLabels: {app: order-service}
   template:
