@@ -18,6 +18,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/test/env/fixture"
+	"example.com/platform/autoscale-operator/test/env/flux"
 )
 
 // service is one run of a script, in a namespace of its own.
@@ -29,6 +30,8 @@ type service struct {
 	scheduledFrom, scheduledTo time.Time
 	// pauseEnds is the end of the last timed pause.
 	pauseEnds time.Time
+	// kustomization has what Flux has applied, and is nil before its first reconcile.
+	kustomization *flux.Kustomization
 	// twin runs the same script under an HPA, if an HPA can express it.
 	twin       *service
 	isTwin     bool
@@ -284,7 +287,7 @@ func (s *service) observe(ctx context.Context, now instant, pods []*corev1.Pod) 
 	s.record(func(h *history) {
 		m.image = "web:0"
 		if s.kind.rolls() {
-			m.image, m.defect = fmt.Sprint("web:", s.deployed.image), s.deployed.defect
+			m.image, m.defect, m.asked = fmt.Sprint("web:", s.deployed.image), s.deployed.defect, s.deployed.replicas
 		}
 		m.count = h.count()
 		m.acting, s.acted = s.acting || s.acted, false

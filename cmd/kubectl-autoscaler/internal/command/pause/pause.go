@@ -26,7 +26,10 @@ const pauseLong = `Stop an AutoScaler from changing the replica count, and let o
 The AutoScaler keeps its claim and continues to compute recommendations. An idle workload
 does not wake during a pause, even if the AutoScaler is deleted or an HPA takes over. The
 pause lasts until you resume, or for the time given with --for. Pausing again replaces both
-the end time and the reason.`
+the end time and the reason.
+
+After --replicas, deploys cannot lower the count until the pause ends, but kubectl scale can.
+Before Kubernetes 1.36, such a deploy only gets a warning.`
 
 const pauseExample = `  # Run 12 replicas for the next two hours
   kubectl autoscaler pause web --for 2h --replicas 12 --reason "INC-4711"
@@ -54,7 +57,7 @@ func Command(streams cli.Streams) *cobra.Command {
 	o.addTo(c)
 	c.Flags().Var(&o.length, "for", "End the pause after this time, for example 90m, 2h or 1d. By default, it lasts until you resume.")
 	c.Flags().StringVar(&o.reason, "reason", "", "Reason for the pause. It is shown in the AutoScaler's conditions.")
-	c.Flags().Int32Var(&o.replicas, "replicas", 0, "Scale the workload to this count once the AutoScaler is paused.")
+	c.Flags().Int32Var(&o.replicas, "replicas", 0, "Scale the workload to this count once the AutoScaler is paused, and keep deploys from lowering it.")
 	return c
 }
 
@@ -71,6 +74,9 @@ func (o *pauseOptions) run(c *cobra.Command, args []string, streams cli.Streams)
 	if err := checkOwner(a); scales && err != nil {
 		return fmt.Errorf("--replicas: %w", err)
 	}
+	if scales || a.PausedAt(time.Now()) && a.Spec.PauseKeepsCount {
+		fields.KeepsCount = new(true)
+	}
 	losesEnd := a.PausedAt(time.Now()) && a.Spec.PausedUntil != nil && fields.PausedUntil == nil
 	if err := s.apply(c.Context(), fields); err != nil {
 		return err
@@ -82,6 +88,9 @@ func (o *pauseOptions) run(c *cobra.Command, args []string, streams cli.Streams)
 	fmt.Fprintf(streams.Out, "AutoScaler %s/%s is paused %s\n", a.Namespace, a.Name, end)
 	if losesEnd {
 		fmt.Fprintln(streams.Err, "warning: the pause no longer ends by itself; to set an end again, repeat the command with --for")
+	}
+	if tool := deployToolOf(a); tool != "" {
+		fmt.Fprintf(streams.Err, "warning: %s deploys this AutoScaler, and a deploy that renames or removes it ends the pause\n", tool)
 	}
 	target := workload.KeyOf(a.Spec.TargetRef)
 	if !scales {
@@ -100,6 +109,21 @@ func (o *pauseOptions) run(c *cobra.Command, args []string, streams cli.Streams)
 	fmt.Fprintf(streams.Out, "%s %s/%s is scaled to %d\n", target.Kind(), a.Namespace, target.Name(), o.replicas)
 	warnOfCount(streams, a, o.replicas)
 	return nil
+}
+
+// deployToolOf names the tool that deletes an AutoScaler when it leaves the manifests. It is empty if none is known.
+func deployToolOf(a *v1alpha1.AutoScaler) string {
+	for i := range a.ManagedFields {
+		switch a.ManagedFields[i].Manager {
+		case "helm":
+			return "Helm"
+		case "argocd-controller":
+			return "Argo CD"
+		case "kustomize-controller", "helm-controller":
+			return "Flux"
+		}
+	}
+	return ""
 }
 
 // warnOfCount says what the end of the pause will do to a count that the user may not expect.
