@@ -4,6 +4,7 @@ package gitops
 
 import (
 	"fmt"
+	"net/http"
 	"slices"
 
 	"github.com/stretchr/testify/assert"
@@ -32,6 +33,7 @@ func testCases(bed *testbed) {
 	each("an old deploy's count does not wake a worker", oldCountOfIdleWorker, helm3, helm4)
 	each("a copied 0 does not strand a worker without its AutoScaler", copiedZeroWithoutAutoScaler, alwaysIgnoring...)
 	each("a stale 0 does not stop a worker that wakes during a sync", staleZero, alwaysIgnoring...)
+	each("a stale 0 does not strand a worker in a rollback to an HPA", staleZeroAfterPrune, argoCDIgnoring)
 	for _, count := range []int32{0, 1} {
 		each(fmt.Sprintf("a handover survives a chart that falls to %d without its HPA", count), switchHPAOff(count, true), sendingCounts...)
 		each(fmt.Sprintf("one release replaces the HPA of a chart that falls to %d", count), switchHPAOff(count, false), helm3, helm4)
@@ -57,14 +59,14 @@ func (s *service) assertSteady(count int32) {
 
 func pauseByPatch(s *service) {
 	s.begin(scaling, autoscaled())
-	s.shell(s.TempDir(), block(s.T, "manual-takeover", `"paused":true,"pausedUntil":"`))
+	s.shell(s.TempDir(), block(s.T, "manual-takeover", `"pausedUntil":"`))
 
 	assert.Empty(s, s.heal())
 	s.assertSteady(demanded)
 	assert.NotZero(s, s.pausedUntil(), "the pause must last")
 
 	// Under kubectl's own name, Flux does undo a pause. Otherwise the above would prove nothing.
-	s.shell(s.TempDir(), block(s.T, "manual-takeover", `"paused":false,"pausedUntil":null`)+
+	s.shell(s.TempDir(), block(s.T, "manual-takeover", `"paused":false`)+
 		`kubectl -n production patch autoscaler order-service --type=merge -p '{"spec":{"paused":true}}'`)
 	assert.Contains(s, s.heal(), "AutoScaler")
 	s.await("Flux has ended the pause", func() bool { return !s.autoScalers()[0].Spec.Paused })
@@ -121,28 +123,53 @@ func copiedZeroWithoutAutoScaler(s *service) {
 	assert.Empty(s, s.heal())
 }
 
+// deployInterrupted runs a function in the middle of a deploy, before its first matching request for the Deployment.
+func (s *service) deployInterrupted(r release, before func(*http.Request) bool, interruption func()) {
+	s.Helper()
+	// The tool must have seen the current count, or it would copy an older one.
+	s.requireHealthy()
+	require.Empty(s, s.heal())
+	gate := s.bed.traffic.closeGate(s.namespace, before)
+	result := make(chan error, 1)
+	go func() { result <- s.deployer.deploy(s.Context(), r) }()
+	select {
+	case <-gate.reached:
+	case err := <-result:
+		s.Fatalf("the deploy ended without the expected request: %v", err)
+	}
+	interruption()
+	close(gate.opened)
+	require.NoError(s, <-result)
+	s.deployed(r)
+}
+
+// staleZeroAfterPrune lets the operator wake the workload between the prune of its AutoScaler and the
+// apply of the copied 0. The HPA that follows would never scale it up from there.
+func staleZeroAfterPrune(s *service) {
+	first := release{hpa: true}.withReplicas(lower)
+	s.deploy(first)
+	s.begin(idle, worker().withReplicas(lower))
+	isApply := func(r *http.Request) bool { return r.Method == http.MethodPatch && !r.URL.Query().Has("dryRun") }
+
+	s.deployInterrupted(first, isApply, func() {
+		s.await("the AutoScaler is pruned", func() bool { return len(s.autoScalers()) == 0 })
+		s.reaches(quietPeriod, func() bool { return s.count() > 0 })
+	})
+
+	assert.Contains(s, []int32{minActive, lower}, s.settle(minActive, lower))
+}
+
 // staleZero delays a sync after Argo CD has copied the idle workload's 0 into its manifest, until the
 // workload has woken.
 func staleZero(s *service) {
 	r := worker().withReplicas(lower)
 	s.begin(idle, r)
-	s.requireHealthy()
-	require.Empty(s, s.heal())
-	gate := s.bed.traffic.closeGate(s.namespace)
-	synced := make(chan error, 1)
-	go func() { synced <- s.deployer.deploy(s.Context(), r.withNewImage()) }()
-	select {
-	case <-gate.reached:
-	case err := <-synced:
-		s.Fatalf("the sync ended without a request for the Deployment: %v", err)
-	}
-	s.setLoad(demanded)
-	s.awaitCount(demanded)
-	s.startWatching()
 
-	close(gate.opened)
-	require.NoError(s, <-synced)
-	s.deployed(r.withNewImage())
+	s.deployInterrupted(r.withNewImage(), func(*http.Request) bool { return true }, func() {
+		s.setLoad(demanded)
+		s.awaitCount(demanded)
+		s.startWatching()
+	})
 
 	require.Equal(s, demanded, s.settle(demanded))
 	if s.bed.preserves {

@@ -46,9 +46,9 @@ var exceptions = []exception{
 		breaks: []promise{endsAtCount, staysSteady}, endsAt: []int32{0, lower}, warning: warningAtDeploy,
 	},
 	{
-		cells:   "before 1.36, a release that removes the AutoScaler ends at either the old count or the manifest's",
+		cells:   "before 1.36, a release that removes the AutoScaler may end at the old count, the manifest's, or that of a wake",
 		matches: func(c cell) bool { return !c.preserves && c.stateIs(scaling, waking) && !c.next().hasScaler() },
-		breaks:  []promise{endsAtCount, staysSteady}, endsAt: []int32{0, lower, demanded}, warning: warningAtDeploy,
+		breaks:  []promise{endsAtCount, staysSteady}, endsAt: []int32{0, minActive, lower, demanded}, warning: warningAtDeploy,
 	},
 	{
 		cells:   "while the AutoScaler waits, a manifest's count takes effect until the HPA restores its own",
@@ -59,6 +59,11 @@ var exceptions = []exception{
 		cells:   "Helm 3 does not send a 0 that is already stored, so an idle workload is woken when its AutoScaler goes",
 		matches: func(c cell) bool { return c.tool.name == helm3.name && c.state == idle && c.change == toZero },
 		breaks:  []promise{endsAtCount, staysSteady}, endsAt: []int32{minActive}, warning: eventWoken,
+	},
+	{
+		cells:   "Argo CD prunes the old AutoScaler before it creates a renamed one, so an idle workload wakes briefly",
+		matches: func(c cell) bool { return c.tool.prunesFirst && c.state == idle && c.change == rename },
+		breaks:  []promise{staysSteady}, warning: eventWoken,
 	},
 	{
 		cells:   "a release that removes a paused AutoScaler ends the pause",

@@ -28,7 +28,10 @@ type traffic struct {
 }
 
 // gate delays one request.
-type gate struct{ reached, opened chan struct{} }
+type gate struct {
+	delays          func(*http.Request) bool
+	reached, opened chan struct{}
+}
 
 func startTraffic(t *testing.T, e *env.Env) *traffic {
 	t.Helper()
@@ -87,22 +90,23 @@ func (tr *traffic) takeWarnings(namespace string) []string {
 	return warnings
 }
 
-// closeGate delays the next request for a Deployment of the namespace until the gate is opened.
-func (tr *traffic) closeGate(namespace string) *gate {
+// closeGate delays the next matching request for a Deployment of the namespace until the gate is opened.
+func (tr *traffic) closeGate(namespace string, delays func(*http.Request) bool) *gate {
 	tr.mu.Lock()
 	defer tr.mu.Unlock()
-	tr.gates[namespace] = &gate{reached: make(chan struct{}), opened: make(chan struct{})}
+	tr.gates[namespace] = &gate{delays: delays, reached: make(chan struct{}), opened: make(chan struct{})}
 	return tr.gates[namespace]
 }
 
 func (tr *traffic) passGate(r *http.Request, namespace string) {
 	tr.mu.Lock()
 	g := tr.gates[namespace]
-	delete(tr.gates, namespace)
-	tr.mu.Unlock()
-	if g == nil {
+	if g == nil || !g.delays(r) {
+		tr.mu.Unlock()
 		return
 	}
+	delete(tr.gates, namespace)
+	tr.mu.Unlock()
 	close(g.reached)
 	select {
 	case <-g.opened:
