@@ -26,6 +26,8 @@ type analysis struct {
 	// cpu is nil if the history is too short for findings. plateau is nil unless one was found.
 	cpu     *cpuUse
 	plateau *plateau
+	// constant is set if the CPU never varies, and nothing shows whether the pods are saturated.
+	constant *plateau
 	// workload is the input of the search.
 	workload              tune.Workload
 	assumptions, warnings []string
@@ -97,6 +99,9 @@ func (an *analysis) advise(ctx context.Context, tuner *tune.Tuner) error {
 	if today.Known < tune.MinHistory {
 		an.postponeMinimum()
 		return tooShort
+	}
+	if an.constant != nil {
+		return skip("Its CPU stays at %s around the clock, and the history cannot tell a constant load from saturated pods. Check its latency, or pass the result of a load test as --capacity.", an.cpu.format(an.constant.level))
 	}
 	found, err := tuner.Search(ctx)
 	if err != nil {

@@ -46,6 +46,9 @@ func (an *analysis) find(ran tune.Counts) {
 	}
 	an.cpu = an.readCPUUse(ran)
 	an.plateau, an.result.CPU = an.cpu.findPlateau(), an.describeCPU()
+	if an.plateau == nil || !an.plateau.isCurrent {
+		an.examineConstantCPU()
+	}
 	an.findSaturation()
 	an.findTargetOutOfReach()
 	an.findThrottling(ran)
@@ -220,7 +223,7 @@ func (an *analysis) neededForLoad(row int) float64 {
 
 // mayBeOverloaded reports whether the pods' low CPU may be all that they can do.
 func (an *analysis) mayBeOverloaded() bool {
-	return an.plateau != nil && an.plateau.isCurrent || an.hasFinding(result.Throttled)
+	return an.plateau != nil && an.plateau.isCurrent || an.constant != nil || an.hasFinding(result.Throttled)
 }
 
 // timeAtMinimum does not count the time at 0 replicas, which looks like a gap if the pods were counted.

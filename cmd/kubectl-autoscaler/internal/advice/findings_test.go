@@ -35,8 +35,8 @@ func TestPlateau(t *testing.T) {
 		"is over once the pods were busier":    {[]float64{40, 40, 40, none}, 15, 52, 0, result.AtMinimum},
 		"is not the top of a wave":             {[]float64{none, none}, 15, 52, 0, result.AtMinimum},
 		"is not the top of a shallow wave":     {slices.Repeat([]float64{none}, 7), 40, 52, 0.02, result.AtMinimum},
-		"is not a constant load":               {[]float64{none, none}, 40, 40, 0, result.AtMinimum},
-		"is not a constant load with noise":    {slices.Repeat([]float64{none}, 7), 40, 40, 0.02, result.AtMinimum},
+		"is not a constant load":               {[]float64{none, none}, 40, 40, 0, ""},
+		"is not a constant load with noise":    {slices.Repeat([]float64{none}, 7), 40, 40, 0.02, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			an, random := newAnalysis(t, hpaWith(8, cpuAt50), guaranteed), rand.New(rand.NewPCG(1, 2))
@@ -46,7 +46,47 @@ func TestPlateau(t *testing.T) {
 					an.recordFor(history.LevelPeriod, 8, min(most, demand)*(1+tc.noise*random.NormFloat64()), 0)
 				}
 			}
-			assert.Equal(t, []result.FindingKind{tc.want}, an.findingKinds())
+			if tc.want == "" {
+				assert.Empty(t, an.findingKinds())
+			} else {
+				assert.Equal(t, []result.FindingKind{tc.want}, an.findingKinds())
+			}
+		})
+	}
+}
+
+func TestConstantCPU(t *testing.T) {
+	hpa := func() *analysis { return newAnalysis(t, hpaWith(8, cpuAt50), guaranteed) }
+	tested := func(capacity string) *analysis {
+		an := hpa()
+		an.isSingle = true
+		require.NoError(t, an.Capacities.Set(capacity))
+		require.NoError(t, an.setCapacities())
+		return an
+	}
+	saturated, atMinimum := []result.FindingKind{result.Saturated}, []result.FindingKind{result.AtMinimum}
+	for name, tc := range map[string]struct {
+		an   *analysis
+		want []result.FindingKind
+		// reason is empty if the autoscaler gets advice.
+		reason string
+	}{
+		"gets no advice, and says why":                  {hpa().recordFor(7*day, 8, 40, 0), nil, "cannot tell a constant load from saturated pods"},
+		"is saturation at the tested capacity":          {tested("41%").recordFor(7*day, 8, 40, 0), saturated, "may be saturated"},
+		"is saturation if more pods were just as busy":  {hpa().recordFor(time.Hour, 10, 40, 0).recordFor(7*day, 8, 40, 0), saturated, "may be saturated"},
+		"stays in doubt if more pods shared the load":   {hpa().recordFor(time.Hour, 10, 32, 0).recordFor(7*day, 8, 40, 0), nil, "cannot tell"},
+		"stays in doubt if the autoscaler held a level": {hpa().recordFor(time.Hour, 12, 50, 0).recordFor(7*day, 8, 50, 0), nil, "cannot tell"},
+		"is a load below the tested capacity":           {tested("100%").recordFor(7*day, 8, 40, 0), atMinimum, ""},
+		"is a load if the pods have been busier":        {hpa().recordFor(time.Hour, 6, 53, 0).recordFor(7*day, 8, 40, 0), atMinimum, ""},
+		"is a load at a low level":                      {hpa().recordFor(7*day, 8, 20, 0), atMinimum, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			if err := tc.an.replay(t.Context()); tc.reason == "" {
+				require.NoError(t, err)
+			} else {
+				require.ErrorContains(t, err, tc.reason)
+			}
+			assert.Equal(t, tc.want, kinds(tc.an.result.Findings))
 		})
 	}
 }

@@ -22,6 +22,8 @@ const (
 	crowding = 4
 	// clearly is the ratio from which two levels differ by more than noise.
 	clearly = 1.1
+	// quietShare is the share of the time that a load must spend clearly below its top not to be constant.
+	quietShare = 0.05
 	// These are the shares of a pod's request, or of one core if that is less, from which a flat top counts. One that
 	// is as noisy as the rest of the day is weaker evidence.
 	lowestCalmPlateau, lowestNoisyPlateau = 0.15, 0.3
@@ -75,7 +77,6 @@ func top(values []float64) float64 {
 
 // flatTop returns the plateau of one day, or nil. A constant load has none.
 func (d cpuPeriods) flatTop(wholePod float64) *plateau {
-	const quiet = 0.05
 	levels, totals := d.levels(), d.totals()
 	highest := top(levels)
 	for _, width := range plateauWidths {
@@ -84,7 +85,7 @@ func (d cpuPeriods) flatTop(wholePod float64) *plateau {
 		atTop := stats.Share(levels, func(level float64) bool { return level >= edge })
 		justBelow := stats.Share(levels, func(level float64) bool { return level < edge && level >= edge-highest*width })
 		p := &plateau{level: stats.Quantile(flat.levels(), 0.5), total: stats.Quantile(flat.totals(), 0.5), length: time.Duration(len(flat)) * history.LevelPeriod}
-		if p.length < minPlateau || atTop < crowding*justBelow || clearly*stats.Quantile(totals, quiet) >= p.total {
+		if p.length < minPlateau || atTop < crowding*justBelow || clearly*stats.Quantile(totals, quietShare) >= p.total {
 			continue
 		}
 		// Between its bounds, a healthy autoscaler also keeps the level flat. Only a ceiling takes the noise away.
