@@ -20,6 +20,18 @@ func daily(at time.Time) float64 {
 	return 200 + 700*(1-math.Cos(2*math.Pi*(at.Sub(begin).Hours()-3)/24))/2
 }
 
+// workingWeek returns ten days of a load that jumps when a weekend ends. With a firstDay of 0, the history starts just
+// after such a jump, so its earlier days have none.
+func workingWeek(t *testing.T, firstDay int) string {
+	t.Helper()
+	return loadFile(t, 10, func(at time.Time) float64 {
+		if (at.Day()+firstDay)%7 < 2 {
+			return 40
+		}
+		return daily(at)
+	})
+}
+
 // edited returns a file of testdata with one text replaced.
 func edited(t *testing.T, name, from, to string) string {
 	t.Helper()
@@ -109,20 +121,19 @@ func TestChange(t *testing.T) {
 	t.Run("has a saving over a whole week that does not depend on the weekday", func(t *testing.T) {
 		t.Parallel()
 		saved := func(firstDay int) (later, week float64) {
-			office := loadFile(t, 10, func(at time.Time) float64 {
-				// The weekend ends without a jump, which would lead to other settings if it fell on the earlier days.
-				if (at.Add(-3*time.Hour).Day()+firstDay)%7 < 2 {
-					return 40
-				}
-				return daily(at) - 160
-			})
-			total := runJSON(t, cli.ExitOK, "-f", "testdata/guaranteed.yaml", "--load", office, tested, "--autoscalers=false").Total
+			total := runJSON(t, cli.ExitOK, "-f", "testdata/guaranteed.yaml", "--load", workingWeek(t, firstDay), tested, "--autoscalers=false").Total
 			return total.Current.Cores - total.Recommended.Cores, total.Week.Current.Cores - total.Week.Recommended.Cores
 		}
-		weekdays, week := saved(0)
+		weekdays, week := saved(1)
 		weekend, sameWeek := saved(4)
 		assert.Greater(t, weekdays, 2*weekend)
 		assert.InEpsilon(t, week, sameWeek, 0.1)
+	})
+	t.Run("is not given if only the later days have the jump after a weekend", func(t *testing.T) {
+		t.Parallel()
+		w := runJSON(t, cli.ExitOK, "-f", "testdata/guaranteed.yaml", "--load", workingWeek(t, 0), tested, "--autoscalers=false").Workloads[0]
+		assert.Equal(t, result.Unconfirmed, w.Outcome)
+		assert.Empty(t, w.Replay.Recommended.Manifest)
 	})
 	t.Run("is not given for the length of a queue", func(t *testing.T) {
 		w := runJSON(t, cli.ExitOK, "-f", "testdata/queue-length.yaml", "--load", loadFile(t, 7, daily)).Workloads[0]
