@@ -36,7 +36,7 @@ func (u *cpuUse) findConstant() *plateau {
 	p := &plateau{level: stats.Quantile(levels, 0.5), total: stats.Quantile(totals, 0.5), length: day, isCurrent: true}
 	isConstant := clearly*stats.Quantile(totals, quietShare) >= p.total && top(totals) <= clearly*p.total
 	busier := slices.DeleteFunc(stats.Known(u.periods.levels()), func(level float64) bool { return level <= clearly*p.level })
-	if isConstant && time.Duration(len(busier))*history.LevelPeriod < minEvidence && p.level >= lowestNoisyPlateau*u.wholePod {
+	if isConstant && time.Duration(len(busier))*history.LevelPeriod < minEvidence && p.level >= lowestNoisyPlateau*u.wholePod() {
 		return p
 	}
 	return nil

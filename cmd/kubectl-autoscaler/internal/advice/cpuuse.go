@@ -20,10 +20,13 @@ const maxRecentDays = 3
 type cpuUse struct {
 	// metric is the CPU metric whose container and unit the levels have. If it is nil, they are the cores of a pod.
 	metric *metric
-	// wholePod is the level of the request, or of one core if that is less.
-	wholePod float64
-	periods  cpuPeriods
+	// request is the level of a pod that uses its request, and core that of one core. If only one is known, both have it.
+	request, core float64
+	periods       cpuPeriods
 }
+
+// wholePod is the level of the request, or of one core if that is less.
+func (u *cpuUse) wholePod() float64 { return min(u.request, u.core) }
 
 // cpuPeriod covers a [history.LevelPeriod]. Its level is NaN if it is not known.
 type cpuPeriod struct {
@@ -36,11 +39,12 @@ type cpuPeriods []cpuPeriod
 
 // readCPUUse prefers the recorded levels, which leave out pods that are warming up.
 func (an *analysis) readCPUUse(ran tune.Counts) *cpuUse {
-	u := &cpuUse{wholePod: min(1, cmp.Or(an.pods.cores(), 1))}
+	u := &cpuUse{request: cmp.Or(an.pods.cores(), 1), core: 1}
 	isRecorded := len(an.recorded.Levels) > 0
 	if i := slices.IndexFunc(an.metrics, func(m metric) bool { return m.isCPU() && (!isRecorded || m.inTargetUnit(1) > 0) }); i >= 0 {
 		u.metric = &an.metrics[i]
-		u.wholePod = cmp.Or(u.metric.inTargetUnit(min(1, cmp.Or(u.metric.request, 1))), wholeRequest)
+		u.core = cmp.Or(u.metric.inTargetUnit(1), wholeRequest)
+		u.request = u.core * cmp.Or(u.metric.request, 1)
 	}
 	var levels []float64
 	if u.metric != nil && !isRecorded {

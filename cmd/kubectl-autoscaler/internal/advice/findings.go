@@ -49,7 +49,7 @@ func (an *analysis) find(ran tune.Counts) {
 	if an.plateau == nil || !an.plateau.isCurrent {
 		an.examineConstantCPU()
 	}
-	an.findSaturation()
+	an.findSaturation(ran)
 	an.findTargetOutOfReach()
 	an.findThrottling(ran)
 	an.findMaximum(ran)
@@ -147,13 +147,24 @@ func (an *analysis) findThrottling(ran tune.Counts) {
 	}
 }
 
-func (an *analysis) findMaximum(ran tune.Counts) {
+// timeAtMaximum does not hold for a fixed count.
+func (an *analysis) timeAtMaximum(ran tune.Counts) (share float64, holds bool) {
 	s := &an.autoscaler.effective.Spec
-	share, holds := an.holds(ran.Replicas, minAtMaximum, func(replicas float64) bool { return isCount(replicas, s.MaxReplicas) })
-	if holds && s.MaxReplicas > s.MinReplicas {
-		an.addFinding(result.AtMaximum, fmt.Sprintf("raise the maximum of %d, reached %s of the time", s.MaxReplicas, formatShare(share)),
-			"It is at its maximum of %d replicas %s, and cannot follow a higher load then. Consider raising the maximum.", s.MaxReplicas, an.ofTheTime(share))
+	share, holds = an.holds(ran.Replicas, minAtMaximum, func(replicas float64) bool { return isCount(replicas, s.MaxReplicas) })
+	return share, holds && s.MaxReplicas > s.MinReplicas
+}
+
+func (an *analysis) findMaximum(ran tune.Counts) {
+	share, holds := an.timeAtMaximum(ran)
+	if !holds {
+		return
 	}
+	maximum, advice := an.autoscaler.effective.Spec.MaxReplicas, "Consider raising the maximum."
+	if an.hasNoisyPlateauAtMaximum() {
+		advice += fmt.Sprintf(" Its CPU is flat at %s then, which is either a steady load or all that the pods can do.", an.cpu.format(an.plateau.level))
+	}
+	an.addFinding(result.AtMaximum, fmt.Sprintf("raise the maximum of %d, reached %s of the time", maximum, formatShare(share)),
+		"It is at its maximum of %d replicas %s, and cannot follow a higher load then. %s", maximum, an.ofTheTime(share), advice)
 }
 
 // coresPerPod returns the CPU that the mean pod used over time. It is empty if that is not known.

@@ -1,6 +1,7 @@
 package advice
 
 import (
+	"fmt"
 	"math"
 	"math/rand/v2"
 	"slices"
@@ -51,6 +52,51 @@ func TestPlateau(t *testing.T) {
 			} else {
 				assert.Equal(t, []result.FindingKind{tc.want}, an.findingKinds())
 			}
+		})
+	}
+}
+
+// recordOfficeDays adds a week in which the CPU is flat from 9 to 17 o'clock, and a third as high otherwise.
+func (an *analysis) recordOfficeDays(replicas, cpu, noiseByDay, noiseByNight float64) *analysis {
+	random := rand.New(rand.NewPCG(1, 2))
+	for at := time.Duration(0); at < 7*day; at += history.LevelPeriod {
+		level, noise := cpu/3, noiseByNight
+		if at%day >= 9*time.Hour && at%day < 17*time.Hour {
+			level, noise = cpu, noiseByDay
+		}
+		an.recordFor(history.LevelPeriod, replicas, level*(1+noise*random.NormFloat64()), 0)
+	}
+	return an
+}
+
+func TestFlatTop(t *testing.T) {
+	hpa := func(minimum, cores int) *analysis {
+		return newAnalysis(t, hpaWith(minimum, cpuAt50), fmt.Sprintf("{name: app, resources: {requests: {cpu: %d}}}", cores))
+	}
+	for name, tc := range map[string]struct {
+		an   *analysis
+		want []result.FindingKind
+		text string
+	}{
+		"with noise is a plateau at the minimum": {
+			hpa(8, 1).recordOfficeDays(8, 40, 0.01, 0.01), []result.FindingKind{result.Saturated}, "rises to 40%",
+		},
+		"with noise is only a remark at the maximum": {
+			hpa(2, 1).recordOfficeDays(40, 75, 0.01, 0.01), []result.FindingKind{result.AtMaximum}, "Its CPU is flat at 75% then",
+		},
+		"without noise is a plateau at the maximum": {
+			hpa(2, 1).recordOfficeDays(40, 75, 0, 0.03), []result.FindingKind{result.Saturated, result.AtMaximum}, "rises to 75%",
+		},
+		"with noise is no plateau far below the request": {
+			hpa(8, 2).recordOfficeDays(8, 50, 0.01, 0.01), []result.FindingKind{result.AtMinimum}, "unused",
+		},
+		"with noise is a plateau at one core of a large request": {
+			hpa(8, 8).recordOfficeDays(8, 100, 0.01, 0.01), []result.FindingKind{result.Saturated}, "stays flat",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			require.Equal(t, tc.want, tc.an.findingKinds())
+			assert.Contains(t, tc.an.result.Findings[0].Message, tc.text)
 		})
 	}
 }

@@ -24,9 +24,11 @@ const (
 	clearly = 1.1
 	// quietShare is the share of the time that a load must spend clearly below its top not to be constant.
 	quietShare = 0.05
-	// These are the shares of a pod's request, or of one core if that is less, from which a flat top counts. One that
-	// is as noisy as the rest of the day is weaker evidence.
-	lowestCalmPlateau, lowestNoisyPlateau = 0.15, 0.3
+	// lowestCalmPlateau is the share of a pod's request, or of one core if that is less, from which a flat top counts.
+	lowestCalmPlateau = 0.15
+	// A top that is as noisy as the rest of the day is weaker evidence. It counts from a share of the request, or from
+	// the cores at which a single thread is nearly saturated.
+	lowestNoisyPlateau, busyThread = 0.3, 0.9
 
 	levelsPerDay = int(day / history.LevelPeriod)
 )
@@ -42,6 +44,8 @@ type plateau struct {
 	length time.Duration
 	// isCurrent is false if it has not recurred for days, or if more pods have since served a higher load.
 	isCurrent bool
+	// isNoisy is set if it is as noisy as the rest of the day, like a load that is steady during office hours.
+	isNoisy bool
 }
 
 // findPlateau returns nil if there is none, or if the pods have since been clearly busier.
@@ -52,7 +56,7 @@ func (u *cpuUse) findPlateau() *plateau {
 	days := u.daysBackward()
 	for age, d := range days {
 		highestLevel = max(highestLevel, top(d.levels()))
-		if p := d.flatTop(u.wholePod); p != nil && clearly*p.level >= highestLevel {
+		if p := u.flatTop(d); p != nil && clearly*p.level >= highestLevel {
 			if latest == nil || clearly*latest.level < p.level {
 				p.isCurrent = age < maxRecentDays && clearly*p.total >= highestTotal
 				latest, found = p, 0
@@ -76,7 +80,7 @@ func top(values []float64) float64 {
 }
 
 // flatTop returns the plateau of one day, or nil. A constant load has none.
-func (d cpuPeriods) flatTop(wholePod float64) *plateau {
+func (u *cpuUse) flatTop(d cpuPeriods) *plateau {
 	levels, totals := d.levels(), d.totals()
 	highest := top(levels)
 	for _, width := range plateauWidths {
@@ -89,7 +93,11 @@ func (d cpuPeriods) flatTop(wholePod float64) *plateau {
 			continue
 		}
 		// Between its bounds, a healthy autoscaler also keeps the level flat. Only a ceiling takes the noise away.
-		if d.isCalmerFrom(edge) && p.level >= lowestCalmPlateau*wholePod || flat.areMostlyAtBound() && p.level >= lowestNoisyPlateau*wholePod {
+		if d.isCalmerFrom(edge) && p.level >= lowestCalmPlateau*u.wholePod() {
+			return p
+		}
+		if flat.areMostlyAtBound() && p.level >= min(lowestNoisyPlateau*u.request, busyThread*u.core) {
+			p.isNoisy = true
 			return p
 		}
 	}
@@ -118,10 +126,20 @@ func (d cpuPeriods) areMostlyAtBound() bool {
 	return 2*len(others) < len(d)
 }
 
+// hasNoisyPlateauAtMaximum reports whether the maximum explains a plateau: any steady load looks like that once the
+// count cannot follow it. The autoscaler has seen that load, and a higher maximum is the fix either way.
+func (an *analysis) hasNoisyPlateauAtMaximum() bool {
+	p := an.plateau
+	return p != nil && p.isCurrent && p.isNoisy && isCount(p.total/p.level, an.autoscaler.effective.Spec.MaxReplicas)
+}
+
 // findSaturation reports a plateau. The consumers of a queue are meant to work as fast as they can.
-func (an *analysis) findSaturation() {
+func (an *analysis) findSaturation(ran tune.Counts) {
 	p, m := an.plateau, an.cpu.metric
 	if p == nil || !p.isCurrent || an.scalesOnQueue() {
+		return
+	}
+	if _, reportsMaximum := an.timeAtMaximum(ran); reportsMaximum && an.hasNoisyPlateauAtMaximum() {
 		return
 	}
 	level, fix := an.cpu.format(p.level), "add replicas"
