@@ -23,6 +23,9 @@ func (an *analysis) examineConstantCPU() {
 	// Near its target, it is the autoscaler that keeps the level the same for any number of pods.
 	case isTested, m != nil && clearly*p.level < m.target() && an.cpu.periods.ignoreCount(p):
 		an.plateau = p
+	// A file does not show what a pod used.
+	case len(an.recorded.Levels) > 0 && an.cpu.periods.hasHardTop() && !an.cpu.periods.shareLoad(p):
+		an.plateau, p.mayBeLoad = p, true
 	default:
 		an.constant = p
 	}
@@ -31,7 +34,7 @@ func (an *analysis) examineConstantCPU() {
 // findConstant returns the level of the last days, if it is constant and high enough to be the pods' ceiling. It returns
 // nil if they have been clearly busier.
 func (u *cpuUse) findConstant() *plateau {
-	recent := u.periods[max(0, len(u.periods)-maxRecentDays*levelsPerDay):]
+	recent := u.periods.lastDays()
 	levels, totals := recent.levels(), recent.totals()
 	p := &plateau{level: stats.Quantile(levels, 0.5), total: stats.Quantile(totals, 0.5), length: day, isCurrent: true}
 	isConstant := clearly*stats.Quantile(totals, quietShare) >= p.total && top(totals) <= clearly*p.total
@@ -42,20 +45,42 @@ func (u *cpuUse) findConstant() *plateau {
 	return nil
 }
 
+func (d cpuPeriods) lastDays() cpuPeriods { return d[max(0, len(d)-maxRecentDays*levelsPerDay):] }
+
+// hasHardTop reports whether the busier hours of the last days all have practically the same level. Even steady
+// traffic drifts by more than that from hour to hour, but a ceiling does not.
+func (d cpuPeriods) hasHardTop() bool {
+	const busier, busiest, drift = 0.6, 0.9, 0.004
+	var hours []float64
+	for hour := range slices.Chunk(d.lastDays().levels(), int(time.Hour/history.LevelPeriod)) {
+		hours = append(hours, stats.Mean(hour))
+	}
+	return len(d) >= maxRecentDays*levelsPerDay && stats.Quantile(hours, busiest) <= (1+drift)*stats.Quantile(hours, busier)
+}
+
 // ignoreCount reports whether the pods were at the same level while clearly more or fewer of them ran. A constant load
 // would have divided among them.
 func (d cpuPeriods) ignoreCount(p *plateau) bool {
-	const sameLevel = 0.03
+	return mostlyEqual(d.withOtherCount(p).levels(), p.level)
+}
+
+// shareLoad reports whether clearly more or fewer pods used the same CPU in total, as they would for a constant load.
+func (d cpuPeriods) shareLoad(p *plateau) bool {
+	return mostlyEqual(d.withOtherCount(p).totals(), p.total)
+}
+
+func (d cpuPeriods) withOtherCount(p *plateau) cpuPeriods {
 	usual := p.total / p.level
-	var atSameLevel, atOtherLevel time.Duration
-	for _, period := range d {
-		switch isOtherCount := period.pods >= clearly*usual || clearly*period.pods <= usual; {
-		case !isOtherCount || math.IsNaN(period.level):
-		case math.Abs(period.level-p.level) <= sameLevel*p.level:
-			atSameLevel += history.LevelPeriod
-		default:
-			atOtherLevel += history.LevelPeriod
-		}
-	}
-	return atSameLevel >= minEvidence && atSameLevel > atOtherLevel
+	return slices.DeleteFunc(slices.Clone(d), func(period cpuPeriod) bool {
+		isOtherCount := period.pods >= clearly*usual || clearly*period.pods <= usual
+		return !isOtherCount
+	})
+}
+
+// mostlyEqual reports whether most periods, and enough of them to count as evidence, have about the wanted value.
+func mostlyEqual(values []float64, want float64) bool {
+	const about = 0.03
+	known := stats.Known(values)
+	equal := slices.DeleteFunc(slices.Clone(known), func(v float64) bool { return math.Abs(v-want) > about*want })
+	return time.Duration(len(equal))*history.LevelPeriod >= minEvidence && 2*len(equal) > len(known)
 }

@@ -101,6 +101,15 @@ func TestFlatTop(t *testing.T) {
 	}
 }
 
+// recordSteadyWeek adds a week with a constant load, which drifts by a few percent as any traffic does.
+func (an *analysis) recordSteadyWeek(replicas, cpu float64) *analysis {
+	random := rand.New(rand.NewPCG(1, 2))
+	for range 7 * day / time.Hour {
+		an.recordFor(time.Hour, replicas, cpu*(1+0.015*random.NormFloat64()), 0)
+	}
+	return an
+}
+
 func TestConstantCPU(t *testing.T) {
 	hpa := func() *analysis { return newAnalysis(t, hpaWith(8, cpuAt50), guaranteed) }
 	tested := func(capacity string) *analysis {
@@ -117,14 +126,15 @@ func TestConstantCPU(t *testing.T) {
 		// reason is empty if the autoscaler gets advice.
 		reason string
 	}{
-		"gets no advice, and says why":                  {hpa().recordFor(7*day, 8, 40, 0), nil, "cannot tell a constant load from saturated pods"},
+		"gets no advice, and says why":                  {hpa().recordSteadyWeek(8, 40), nil, "cannot tell a constant load from saturated pods"},
 		"is saturation at the tested capacity":          {tested("41%").recordFor(7*day, 8, 40, 0), saturated, "may be saturated"},
 		"is saturation if more pods were just as busy":  {hpa().recordFor(time.Hour, 10, 40, 0).recordFor(7*day, 8, 40, 0), saturated, "may be saturated"},
 		"stays in doubt if more pods shared the load":   {hpa().recordFor(time.Hour, 10, 32, 0).recordFor(7*day, 8, 40, 0), nil, "cannot tell"},
-		"stays in doubt if the autoscaler held a level": {hpa().recordFor(time.Hour, 12, 50, 0).recordFor(7*day, 8, 50, 0), nil, "cannot tell"},
+		"stays in doubt if the autoscaler held a level": {hpa().recordFor(time.Hour, 12, 50, 0).recordSteadyWeek(8, 50), nil, "cannot tell"},
 		"is a load below the tested capacity":           {tested("100%").recordFor(7*day, 8, 40, 0), atMinimum, ""},
 		"is a load if the pods have been busier":        {hpa().recordFor(time.Hour, 6, 53, 0).recordFor(7*day, 8, 40, 0), atMinimum, ""},
 		"is a load at a low level":                      {hpa().recordFor(7*day, 8, 20, 0), atMinimum, ""},
+		"may be saturation if it does not even drift":   {hpa().recordFor(7*day, 8, 40, 0), saturated, "may be saturated"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if err := tc.an.replay(t.Context()); tc.reason == "" {
@@ -135,6 +145,11 @@ func TestConstantCPU(t *testing.T) {
 			assert.Equal(t, tc.want, kinds(tc.an.result.Findings))
 		})
 	}
+	t.Run("says how to tell saturation from a load that never varies", func(t *testing.T) {
+		an := hpa().recordFor(3*day, 8, 40, 0)
+		require.Equal(t, saturated, an.findingKinds())
+		assert.Contains(t, an.result.Findings[0].Message, "A load that never varies looks the same")
+	})
 }
 
 func TestFindingsHoldToday(t *testing.T) {

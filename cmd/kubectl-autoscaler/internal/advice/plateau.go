@@ -46,6 +46,8 @@ type plateau struct {
 	isCurrent bool
 	// isNoisy is set if it is as noisy as the rest of the day, like a load that is steady during office hours.
 	isNoisy bool
+	// mayBeLoad is set if the only evidence is that the level never varies.
+	mayBeLoad bool
 }
 
 // findPlateau returns nil if there is none, or if the pods have since been clearly busier.
@@ -145,6 +147,12 @@ func (an *analysis) findSaturation(ran tune.Counts) {
 	level, fix := an.cpu.format(p.level), "add replicas"
 	if m != nil && ceiling.OutOfReach(m.target(), an.tolerance(m), tune.Saturated*p.level) {
 		fix = "lower the target to " + m.format(ceiling.HighestTarget(p.level, ceiling.DefaultReserve, an.tolerance(m)))
+	}
+	if p.mayBeLoad {
+		an.addFinding(result.Saturated, fmt.Sprintf("CPU never rises above %s: check latency, or add a replica", level),
+			"The pods may be saturated: their CPU stays flat at %s around the clock. A load that never varies looks the same. To tell them apart, check the latency, or add a replica and see whether the CPU of a pod falls. If it does not, remove the bottleneck or %s.",
+			level, fix)
+		return
 	}
 	an.addFinding(result.Saturated, fmt.Sprintf("CPU is flat at %s: check latency, %s", level, fix),
 		"The pods may be saturated: their CPU rises to %s and stays flat there for %s a day. A worker pool, a lock or a limit can cause that, and hides any further load from the autoscaler. If latency or errors rise at those times, remove the bottleneck or %s.",
