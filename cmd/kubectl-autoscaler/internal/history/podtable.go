@@ -29,8 +29,9 @@ type podState struct {
 }
 
 // at returns nil if the pod is not the workload's at that time.
-func (t *podTable) at(pod string, at time.Time) *podState {
-	states, row := t.pods[pod], t.row(at)
+func (t *podTable) at(pod string, at time.Time) *podState { return ownedState(t.pods[pod], t.row(at)) }
+
+func ownedState(states []podState, row int) *podState {
 	if row < 0 || row >= len(states) || !states[row].isOwned {
 		return nil
 	}
@@ -105,56 +106,80 @@ func (r *podReader) table(ctx context.Context, p period) (*podTable, error) {
 }
 
 func (r *podReader) readOwned(ctx context.Context, t *podTable) error {
-	return r.each(ctx, podOwnerSeries+`{`+ofPods+`}`, t.period, func(labels series.Labels, point Point) {
-		pod, row := labels["pod"], t.row(point.At)
-		if row < 0 || row >= t.rows || !r.owners[owner{labels["owner_kind"], labels["owner_name"]}] {
-			return
+	return r.eachSeries(ctx, podOwnerSeries+`{`+ofPods+`}`, t.period, day, func(labels series.Labels) func(Point) {
+		if !r.owners[owner{labels["owner_kind"], labels["owner_name"]}] {
+			return func(Point) {}
 		}
-		if t.pods[pod] == nil {
-			t.pods[pod] = make([]podState, t.rows)
+		states := t.pods[labels["pod"]]
+		if states == nil {
+			states = make([]podState, t.rows)
+			t.pods[labels["pod"]] = states
 		}
-		t.pods[pod][row].isOwned = true
+		return func(point Point) {
+			if row := t.row(point.At); row >= 0 && row < t.rows {
+				states[row].isOwned = true
+			}
+		}
 	})
 }
 
 func (r *podReader) readRates(ctx context.Context, t *podTable) error {
-	return r.each(ctx, cpuByPod(r.window), t.period, func(labels series.Labels, point Point) {
-		pod := labels["pod"]
-		if state := t.at(pod, point.At); state != nil {
-			state.isMeasured, state.hasRate, state.cores = true, true, point.Value
-		}
-		if before := t.at(pod, point.At.Add(-t.step)); before != nil {
-			before.isMeasured = true
+	return r.eachSeries(ctx, cpuByPod(r.window), t.period, day, func(labels series.Labels) func(Point) {
+		states := t.pods[labels["pod"]]
+		return func(point Point) {
+			row := t.row(point.At)
+			if state := ownedState(states, row); state != nil {
+				state.isMeasured, state.hasRate, state.cores = true, true, point.Value
+			}
+			if before := ownedState(states, row-1); before != nil {
+				before.isMeasured = true
+			}
 		}
 	})
 }
 
-// readStarts applies the rule of [servingShare].
+// readStarts applies the rule of [servingShare]. The start times matter only if a pod was not Ready.
 func (r *podReader) readStarts(ctx context.Context, t *podTable) error {
-	const warmUp, coarseStep = 5 * time.Minute, 30 * time.Minute
-	// A StatefulSet reuses the names of its pods, so a name can have several starts.
+	const warmUp = 5 * time.Minute
+	readyShares := map[string][]Point{}
+	err := r.each(ctx, `avg_over_time(`+over(readiness, r.window)+`) < 1`, t.period, func(labels series.Labels, point Point) {
+		readyShares[labels["pod"]] = append(readyShares[labels["pod"]], point)
+	})
+	if err != nil || len(readyShares) == 0 {
+		return err
+	}
+	starts, err := r.startTimes(ctx, t.period)
+	if err != nil {
+		return err
+	}
+	for pod, points := range readyShares {
+		for _, point := range points {
+			var latest int64
+			for _, start := range starts[pod] {
+				if start <= point.At.Unix() {
+					latest = max(latest, start)
+				}
+			}
+			isWarm := latest > 0 && latest < point.At.Add(-warmUp).Unix()
+			if state := t.at(pod, point.At); state != nil && !isWarm {
+				state.starting = max(state.starting, 1-point.Value)
+			}
+		}
+	}
+	return nil
+}
+
+// startTimes returns Unix seconds by pod. A StatefulSet reuses the names of its pods, so a name can have several starts.
+func (r *podReader) startTimes(ctx context.Context, p period) (map[string][]int64, error) {
+	const coarseStep = 30 * time.Minute
 	starts := map[string][]int64{}
-	around := period{from: t.from.Add(-coarseStep), to: t.to.Add(coarseStep), step: coarseStep}
+	around := period{from: p.from.Add(-coarseStep), to: p.to.Add(coarseStep), step: coarseStep}
 	err := r.eachWithin(ctx, `max_over_time(`+over(`kube_pod_start_time{`+ofPods+`}`, coarseStep)+`)`, around, day+2*coarseStep, func(labels series.Labels, point Point) {
 		if pod, start := labels["pod"], int64(point.Value); !slices.Contains(starts[pod], start) {
 			starts[pod] = append(starts[pod], start)
 		}
 	})
-	if err != nil {
-		return err
-	}
-	return r.each(ctx, `avg_over_time(`+over(readiness, r.window)+`) < 1`, t.period, func(labels series.Labels, point Point) {
-		var latest int64
-		for _, start := range starts[labels["pod"]] {
-			if start <= point.At.Unix() {
-				latest = max(latest, start)
-			}
-		}
-		isWarm := latest > 0 && latest < point.At.Add(-warmUp).Unix()
-		if state := t.at(labels["pod"], point.At); state != nil && !isWarm {
-			state.starting = max(state.starting, 1-point.Value)
-		}
-	})
+	return starts, err
 }
 
 // countPods includes the pods that a rollout adds and those that are ending.

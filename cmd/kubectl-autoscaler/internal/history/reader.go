@@ -72,14 +72,21 @@ func (r *reader) each(ctx context.Context, template string, p period, visit func
 
 // eachWithin is like each, with requests that cover at most a span.
 func (r *reader) eachWithin(ctx context.Context, template string, p period, span time.Duration, visit func(series.Labels, Point)) error {
+	return r.eachSeries(ctx, template, p, span, func(labels series.Labels) func(Point) {
+		return func(point Point) { visit(labels, point) }
+	})
+}
+
+// eachSeries is like eachWithin, but looks at the labels only once. open returns the visitor of a series' points.
+func (r *reader) eachSeries(ctx context.Context, template string, p period, span time.Duration, open func(series.Labels) func(Point)) error {
 	expr, err := r.workload.render(template)
 	if err != nil {
 		return err
 	}
-	var labels series.Labels
+	visit := open(nil)
 	q := series.Query{
 		Expr: expr, From: p.from, To: p.to, Step: p.step, PointsPerQuery: min(max(1, int(span/p.step)), pointsPerQuery),
-		OnSeries: func(l series.Labels) { labels = l },
+		OnSeries: func(l series.Labels) { visit = open(l) },
 	}
 	for row, err := range r.server.Range(ctx, q, r.warn) {
 		switch {
@@ -87,7 +94,7 @@ func (r *reader) eachWithin(ctx context.Context, template string, p period, span
 		case err != nil:
 			return err
 		case !math.IsNaN(row.Cells[0].Value) && !math.IsInf(row.Cells[0].Value, 0):
-			visit(labels, Point{time.UnixMicro(row.At).UTC(), row.Cells[0].Value})
+			visit(Point{time.UnixMicro(row.At).UTC(), row.Cells[0].Value})
 		}
 	}
 	return nil

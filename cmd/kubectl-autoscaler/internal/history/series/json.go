@@ -27,6 +27,10 @@ func readJSON(r io.Reader, want Labels, onSeries func(Labels), warn func(string)
 	return func(yield func(Row, error) bool) {
 		b := &limitedReader{r: r}
 		p := &jsonReader{in: b, dec: json.NewDecoder(b), want: want, onSeries: onSeries, warn: warn, yield: yield, row: Row{Cells: make([]Cell, 1)}}
+		if onSeries != nil {
+			p.points = newPointReader(b)
+			p.dec = json.NewDecoder(p.points)
+		}
 		err := p.document()
 		switch {
 		case errors.Is(err, errStop):
@@ -57,16 +61,24 @@ type jsonReader struct {
 	warn  func(string)
 	yield func(Row, error) bool
 	row   Row
-	raw   json.RawMessage
-	// onSeries is nil unless several series are accepted.
+	// onSeries and points are nil unless several series are accepted.
 	onSeries func(Labels)
+	points   *pointReader
 	// found and others count matching and non-matching series.
 	found, others int
 	order         orderChecker
 }
 
+// offset returns the number of bytes that have been parsed.
+func (p *jsonReader) offset() int64 {
+	if p.points == nil {
+		return p.dec.InputOffset()
+	}
+	return p.dec.InputOffset() + p.points.bypassed
+}
+
 func (p *jsonReader) withPosition(err error) error {
-	offset := p.dec.InputOffset()
+	offset := p.offset()
 	var syntax *json.SyntaxError
 	if errors.As(err, &syntax) {
 		// Its offset counts from the value that was being decoded.
@@ -197,7 +209,7 @@ func (p *jsonReader) series() error {
 		if !wanted {
 			p.others++
 		}
-		p.in.mark = p.dec.InputOffset()
+		p.in.mark = p.offset()
 	}
 	_, err := p.dec.Token()
 	return err
@@ -227,7 +239,7 @@ func (p *jsonReader) seriesMember(key string, wanted *bool) error {
 			return errors.New("has several series; aggregate them into one, for example with sum()")
 		}
 		if p.onSeries != nil {
-			return p.valuesAtOnce()
+			return p.expectDelim('[', p.manyValues)
 		}
 		return p.expectDelim('[', p.values)
 	}
@@ -258,27 +270,21 @@ func (p *jsonReader) values() error {
 	return err
 }
 
-// valuesAtOnce is much faster than values, but only for a series within maxValueBytes, as those of one request are.
-func (p *jsonReader) valuesAtOnce() error {
-	if err := p.dec.Decode(&p.raw); err != nil {
-		return err
-	}
-	if p.raw[0] != '[' {
-		return errNotRange
-	}
-	for text := range bytes.SplitAfterSeq(p.raw[1:len(p.raw)-1], []byte("]")) {
-		if text = bytes.TrimSpace(bytes.TrimPrefix(bytes.TrimSpace(text), []byte(","))); len(text) == 0 {
-			continue
+// manyValues is like values, but bypasses the decoder.
+func (p *jsonReader) manyValues() error {
+	for {
+		v, ok, err := p.points.next()
+		if err != nil {
+			return err
 		}
-		var v pair
-		if err := v.UnmarshalJSON(text); err != nil {
+		if !ok {
+			_, err := p.dec.Token()
 			return err
 		}
 		if err := p.emit(v); err != nil {
 			return err
 		}
 	}
-	return nil
 }
 
 func (p *jsonReader) emit(v pair) error {
@@ -286,7 +292,7 @@ func (p *jsonReader) emit(v pair) error {
 		return err
 	}
 	p.row.At, p.row.Cells[0] = v.at, Cell{Value: v.value}
-	p.in.mark = p.dec.InputOffset()
+	p.in.mark = p.offset()
 	if !p.yield(p.row, nil) {
 		return errStop
 	}
@@ -299,7 +305,7 @@ func (p *jsonReader) skipValues() error {
 		if err := p.dec.Decode(&v); err != nil {
 			return err
 		}
-		p.in.mark = p.dec.InputOffset()
+		p.in.mark = p.offset()
 	}
 	_, err := p.dec.Token()
 	return err
@@ -341,7 +347,7 @@ type pair struct {
 
 var errNotAPoint = errors.New(`has a point that is not a time and a value, as [1435781430.781, "1"]`)
 
-// UnmarshalJSON relies on the decoder to have validated the syntax.
+// UnmarshalJSON checks only that there are two numbers, the second in quotes.
 func (v *pair) UnmarshalJSON(raw []byte) error {
 	inner, ok := bytes.CutPrefix(raw, []byte("["))
 	inner, closed := bytes.CutSuffix(inner, []byte("]"))
@@ -350,7 +356,7 @@ func (v *pair) UnmarshalJSON(raw []byte) error {
 	if !ok || !closed || !two || len(text) < 2 || text[0] != '"' || text[len(text)-1] != '"' {
 		return errNotAPoint
 	}
-	at, err := strconv.ParseFloat(string(bytes.TrimSpace(seconds)), 64)
+	at, err := parseSeconds(string(bytes.TrimSpace(seconds)))
 	if err != nil {
 		return errNotAPoint
 	}
@@ -359,6 +365,14 @@ func (v *pair) UnmarshalJSON(raw []byte) error {
 	}
 	v.value, err = parseValue(string(text[1 : len(text)-1]))
 	return err
+}
+
+// parseSeconds tries a whole number first, because that is usual and much faster.
+func parseSeconds(text string) (float64, error) {
+	if whole, err := strconv.Atoi(text); err == nil {
+		return float64(whole), nil
+	}
+	return strconv.ParseFloat(text, 64)
 }
 
 // micros converts Unix seconds to microseconds.
