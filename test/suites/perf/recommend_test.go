@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/go-logr/logr"
 	"github.com/prometheus/common/expfmt"
 	"github.com/prometheus/common/model"
 	"github.com/stretchr/testify/assert"
@@ -23,6 +24,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"example.com/platform/autoscale-operator/test/env"
 	"example.com/platform/autoscale-operator/test/env/backfill"
@@ -43,6 +45,7 @@ const (
 // TestRecommend runs kubectl autoscaler recommend -A on HPAs with 14 days of history in a real Prometheus. They
 // have 10 pods on average. HPAS sets their number.
 func TestRecommend(t *testing.T) {
+	log.SetLogger(logr.Discard())
 	workloads, plugin, baseline := intFromEnv(t, "HPAS", 15), env.Plugin(t), recommendBaseline.Build(t, "kubectl-autoscaler")
 	prometheus, now := backfill.Start(t), time.Now().Truncate(time.Minute)
 	kubeconfig := startFleetWithHistory(t, workloads, prometheus, now)
