@@ -23,7 +23,7 @@ func (an *analysis) examineConstantCPU() {
 	// Near its target, it is the autoscaler that keeps the level the same for any number of pods.
 	case isTested, m != nil && clearly*p.level < m.target() && an.cpu.periods.ignoreCount(p):
 		an.plateau = p
-	// A file does not show what a pod used.
+	// A hard top is the weakest evidence, so it must be that of recorded pods, and nothing may speak against it.
 	case len(an.recorded.Levels) > 0 && an.cpu.periods.hasHardTop() && !an.cpu.periods.shareLoad(p):
 		an.plateau, p.mayBeLoad = p, true
 	default:

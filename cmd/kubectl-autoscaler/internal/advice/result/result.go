@@ -171,7 +171,8 @@ type FindingKind string
 
 // The kinds of findings, the most urgent first.
 const (
-	// Saturated means that the CPU of the pods stops rising at the same level day after day, which may be their ceiling.
+	// Saturated means that the CPU of the pods stops rising at the same level day after day, or never leaves it. That
+	// level may be their ceiling.
 	Saturated FindingKind = "Saturated"
 	// TargetOutOfReach means that pods at their CPU limit stay within the tolerance, so CPU never adds a replica.
 	TargetOutOfReach FindingKind = "TargetOutOfReach"
