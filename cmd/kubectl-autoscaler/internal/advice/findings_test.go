@@ -1,6 +1,7 @@
 package advice
 
 import (
+	"fmt"
 	"math"
 	"math/rand/v2"
 	"slices"
@@ -35,8 +36,8 @@ func TestPlateau(t *testing.T) {
 		"is over once the pods were busier":    {[]float64{40, 40, 40, none}, 15, 52, 0, result.AtMinimum},
 		"is not the top of a wave":             {[]float64{none, none}, 15, 52, 0, result.AtMinimum},
 		"is not the top of a shallow wave":     {slices.Repeat([]float64{none}, 7), 40, 52, 0.02, result.AtMinimum},
-		"is not a constant load":               {[]float64{none, none}, 40, 40, 0, result.AtMinimum},
-		"is not a constant load with noise":    {slices.Repeat([]float64{none}, 7), 40, 40, 0.02, result.AtMinimum},
+		"is not a constant load":               {[]float64{none, none}, 40, 40, 0, ""},
+		"is not a constant load with noise":    {slices.Repeat([]float64{none}, 7), 40, 40, 0.02, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			an, random := newAnalysis(t, hpaWith(8, cpuAt50), guaranteed), rand.New(rand.NewPCG(1, 2))
@@ -46,9 +47,109 @@ func TestPlateau(t *testing.T) {
 					an.recordFor(history.LevelPeriod, 8, min(most, demand)*(1+tc.noise*random.NormFloat64()), 0)
 				}
 			}
-			assert.Equal(t, []result.FindingKind{tc.want}, an.findingKinds())
+			if tc.want == "" {
+				assert.Empty(t, an.findingKinds())
+			} else {
+				assert.Equal(t, []result.FindingKind{tc.want}, an.findingKinds())
+			}
 		})
 	}
+}
+
+// recordOfficeDays adds a week in which the CPU is flat from 9 to 17 o'clock, and a third as high otherwise.
+func (an *analysis) recordOfficeDays(replicas, cpu, noiseByDay, noiseByNight float64) *analysis {
+	random := rand.New(rand.NewPCG(1, 2))
+	for at := time.Duration(0); at < 7*day; at += history.LevelPeriod {
+		level, noise := cpu/3, noiseByNight
+		if at%day >= 9*time.Hour && at%day < 17*time.Hour {
+			level, noise = cpu, noiseByDay
+		}
+		an.recordFor(history.LevelPeriod, replicas, level*(1+noise*random.NormFloat64()), 0)
+	}
+	return an
+}
+
+func TestFlatTop(t *testing.T) {
+	hpa := func(minimum, cores int) *analysis {
+		return newAnalysis(t, hpaWith(minimum, cpuAt50), fmt.Sprintf("{name: app, resources: {requests: {cpu: %d}}}", cores))
+	}
+	for name, tc := range map[string]struct {
+		an   *analysis
+		want []result.FindingKind
+		text string
+	}{
+		"with noise is a plateau at the minimum": {
+			hpa(8, 1).recordOfficeDays(8, 40, 0.01, 0.01), []result.FindingKind{result.Saturated}, "rises to 40%",
+		},
+		"with noise is only a remark at the maximum": {
+			hpa(2, 1).recordOfficeDays(40, 75, 0.01, 0.01), []result.FindingKind{result.AtMaximum}, "Its CPU is flat at 75% then",
+		},
+		"without noise is a plateau at the maximum": {
+			hpa(2, 1).recordOfficeDays(40, 75, 0, 0.03), []result.FindingKind{result.Saturated, result.AtMaximum}, "rises to 75%",
+		},
+		"with noise is no plateau far below the request": {
+			hpa(8, 2).recordOfficeDays(8, 50, 0.01, 0.01), []result.FindingKind{result.AtMinimum}, "unused",
+		},
+		"with noise is a plateau at one core of a large request": {
+			hpa(8, 8).recordOfficeDays(8, 100, 0.01, 0.01), []result.FindingKind{result.Saturated}, "stays flat",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			require.Equal(t, tc.want, tc.an.findingKinds())
+			assert.Contains(t, tc.an.result.Findings[0].Message, tc.text)
+		})
+	}
+}
+
+// recordSteadyWeek adds a week with a constant load, which drifts by a few percent as any traffic does.
+func (an *analysis) recordSteadyWeek(replicas, cpu float64) *analysis {
+	random := rand.New(rand.NewPCG(1, 2))
+	for range 7 * day / time.Hour {
+		an.recordFor(time.Hour, replicas, cpu*(1+0.015*random.NormFloat64()), 0)
+	}
+	return an
+}
+
+func TestConstantCPU(t *testing.T) {
+	hpa := func() *analysis { return newAnalysis(t, hpaWith(8, cpuAt50), guaranteed) }
+	tested := func(capacity string) *analysis {
+		an := hpa()
+		an.isSingle = true
+		require.NoError(t, an.Capacities.Set(capacity))
+		require.NoError(t, an.setCapacities())
+		return an
+	}
+	saturated, atMinimum := []result.FindingKind{result.Saturated}, []result.FindingKind{result.AtMinimum}
+	for name, tc := range map[string]struct {
+		an   *analysis
+		want []result.FindingKind
+		// reason is empty if the autoscaler gets advice.
+		reason string
+	}{
+		"gets no advice, and says why":                  {hpa().recordSteadyWeek(8, 40), nil, "cannot tell a constant load from saturated pods"},
+		"is saturation at the tested capacity":          {tested("41%").recordFor(7*day, 8, 40, 0), saturated, "may be saturated"},
+		"is saturation if more pods were just as busy":  {hpa().recordFor(time.Hour, 10, 40, 0).recordFor(7*day, 8, 40, 0), saturated, "may be saturated"},
+		"stays in doubt if more pods shared the load":   {hpa().recordFor(time.Hour, 10, 32, 0).recordFor(7*day, 8, 40, 0), nil, "cannot tell"},
+		"stays in doubt if the autoscaler held a level": {hpa().recordFor(time.Hour, 12, 50, 0).recordSteadyWeek(8, 50), nil, "cannot tell"},
+		"is a load below the tested capacity":           {tested("100%").recordFor(7*day, 8, 40, 0), atMinimum, ""},
+		"is a load if the pods have been busier":        {hpa().recordFor(time.Hour, 6, 53, 0).recordFor(7*day, 8, 40, 0), atMinimum, ""},
+		"is a load at a low level":                      {hpa().recordFor(7*day, 8, 20, 0), atMinimum, ""},
+		"may be saturation if it does not even drift":   {hpa().recordFor(7*day, 8, 40, 0), saturated, "may be saturated"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			if err := tc.an.replay(t.Context()); tc.reason == "" {
+				require.NoError(t, err)
+			} else {
+				require.ErrorContains(t, err, tc.reason)
+			}
+			assert.Equal(t, tc.want, kinds(tc.an.result.Findings))
+		})
+	}
+	t.Run("says how to tell saturation from a load that never varies", func(t *testing.T) {
+		an := hpa().recordFor(3*day, 8, 40, 0)
+		require.Equal(t, saturated, an.findingKinds())
+		assert.Contains(t, an.result.Findings[0].Message, "A load that never varies looks the same")
+	})
 }
 
 func TestFindingsHoldToday(t *testing.T) {
