@@ -62,17 +62,21 @@ func (e *evaluation) onlyStops() bool {
 	if e.old == nil {
 		return false
 	}
-	end := e.old.PausedUntil
-	extends := e.old.Paused && e.object.Paused && end != nil && (e.object.PausedUntil == nil || end.Before(e.object.PausedUntil))
 	want := *e.old
 	want.Paused = want.Paused || e.object.Paused
 	want.DryRun = want.DryRun || e.object.DryRun
-	keepsCount := e.object.Paused && e.object.PauseKeepsCount && !e.old.PauseKeepsCount
-	stops := want.Paused != e.old.Paused || want.DryRun != e.old.DryRun || extends || keepsCount
+	stops := want.Paused != e.old.Paused || want.DryRun != e.old.DryRun || e.extendsPause()
 	if stops && e.object.Paused {
 		want.PausedUntil, want.PauseReason, want.PauseKeepsCount = e.object.PausedUntil, e.object.PauseReason, e.object.PauseKeepsCount
 	}
 	return stops && apiequality.Semantic.DeepEqual(&want, e.object)
+}
+
+// extendsPause reports whether an update makes a pause last longer, or keep the count.
+func (e *evaluation) extendsPause() bool {
+	end := e.old.PausedUntil
+	isLonger := end != nil && (e.object.PausedUntil == nil || end.Before(e.object.PausedUntil))
+	return e.old.Paused && e.object.Paused && (isLonger || e.object.PauseKeepsCount && !e.old.PauseKeepsCount)
 }
 
 // hasNewTarget reports whether an update asks for a workload that the stored AutoScaler does not.

@@ -49,7 +49,7 @@ func (o *Owner) Claim(ctx context.Context, f count.Facts, contention *v1alpha1.C
 		c.Binding = resumed
 	}
 	c.Checked, c.Err = true, err
-	return c, 0, nil //nolint:nilerr // a lost claim is a fact of the evaluation
+	return c, 0, nil // a lost claim is a fact of the evaluation
 }
 
 // confirm makes this AutoScaler the confirmed owner.

@@ -51,8 +51,7 @@ func (c cell) setsCount() bool {
 	return next.replicas != nil && (!c.tool.ignoresReplicas || !next.hasScaler())
 }
 
-func (c cell) stateIs(states ...*state) bool    { return slices.Contains(states, c.state) }
-func (c cell) changeIs(changes ...*change) bool { return slices.Contains(changes, c.change) }
+func (c cell) stateIs(states ...*state) bool { return slices.Contains(states, c.state) }
 
 // expectation says how a cell must end. It is the same on all versions of Kubernetes; where one falls short,
 // that is an exception.

@@ -87,7 +87,7 @@ func TestADayOfNoisyLoadCausesAtMostOneStatusWriteInFiveMinutes(t *testing.T) {
 				require.NoError(t, err)
 			}
 			t.Logf("%d status writes, %d scale writes", h.statusWrites.Load(), h.scaleWrites.Load())
-			assert.LessOrEqual(t, h.statusWrites.Load()-h.scaleWrites.Load(), int32(tc.length/(5*time.Minute)), "status writes without a scale write")
+			assert.LessOrEqual(t, int64(h.statusWrites.Load()-h.scaleWrites.Load()), int64(tc.length/(5*time.Minute)), "status writes without a scale write")
 		})
 	}
 }

@@ -81,17 +81,7 @@ func (o *pauseOptions) run(c *cobra.Command, args []string, streams cli.Streams)
 	if err := s.apply(c.Context(), fields); err != nil {
 		return err
 	}
-	end := "until you run: kubectl autoscaler resume " + a.Name + " -n " + a.Namespace
-	if fields.PausedUntil != nil {
-		end = "until " + fields.PausedUntil.UTC().Format(time.RFC3339)
-	}
-	fmt.Fprintf(streams.Out, "AutoScaler %s/%s is paused %s\n", a.Namespace, a.Name, end)
-	if losesEnd {
-		fmt.Fprintln(streams.Err, "warning: the pause no longer ends by itself; to set an end again, repeat the command with --for")
-	}
-	if tool := deployToolOf(a); tool != "" {
-		fmt.Fprintf(streams.Err, "warning: %s deploys this AutoScaler, and a deploy that renames or removes it ends the pause\n", tool)
-	}
+	reportPause(streams, a, fields, losesEnd)
 	target := workload.KeyOf(a.Spec.TargetRef)
 	if !scales {
 		if s.awaitOpenGuard(c.Context()) {
@@ -109,6 +99,21 @@ func (o *pauseOptions) run(c *cobra.Command, args []string, streams cli.Streams)
 	fmt.Fprintf(streams.Out, "%s %s/%s is scaled to %d\n", target.Kind(), a.Namespace, target.Name(), o.replicas)
 	warnOfCount(streams, a, o.replicas)
 	return nil
+}
+
+// reportPause says when the pause ends.
+func reportPause(streams cli.Streams, a *v1alpha1.AutoScaler, fields pauseFields, losesEnd bool) {
+	end := "until you run: kubectl autoscaler resume " + a.Name + " -n " + a.Namespace
+	if fields.PausedUntil != nil {
+		end = "until " + fields.PausedUntil.UTC().Format(time.RFC3339)
+	}
+	fmt.Fprintf(streams.Out, "AutoScaler %s/%s is paused %s\n", a.Namespace, a.Name, end)
+	if losesEnd {
+		fmt.Fprintln(streams.Err, "warning: the pause no longer ends by itself; to set an end again, repeat the command with --for")
+	}
+	if tool := deployToolOf(a); tool != "" {
+		fmt.Fprintf(streams.Err, "warning: %s deploys this AutoScaler, and a deploy that renames or removes it ends the pause\n", tool)
+	}
 }
 
 // deployToolOf names the tool that deletes an AutoScaler when it leaves the manifests. It is empty if none is known.

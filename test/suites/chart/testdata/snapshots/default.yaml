@@ -864,10 +864,21 @@ metadata:
 spec:
   failurePolicy: Ignore
   matchConditions:
-  - expression: 'object.?spec.?replicas.orValue(1) != oldObject.?spec.?replicas.orValue(1)
+  - expression: '(object.?spec.?replicas.orValue(1) != oldObject.?spec.?replicas.orValue(1)
+      || object.metadata.?annotations[?"autoscale.example.com/suppressed-replicas"].hasValue()
+      && oldObject.?spec.?replicas.orValue(1) >= 0 && !request.?dryRun.orValue(false)
+      && !object.metadata.?annotations[?"autoscale.example.com/suppressed-update"].orValue("").endsWith("
+      " + oldObject.metadata.resourceVersion) && (object.spec != oldObject.spec ||
+      object.metadata.?managedFields.orValue([]).exists(m, m.manager == request.options.?fieldManager.orValue("")
+      && !has(m.subresource) && "f:replicas" in m.?fieldsV1[?"f:spec"].orValue({}))
+      || oldObject.metadata.?managedFields.orValue([]).exists(m, m.manager == request.options.?fieldManager.orValue("")
+      && !has(m.subresource) && "f:replicas" in m.?fieldsV1[?"f:spec"].orValue({}))))
       && !has(object.metadata.deletionTimestamp) && request.userInfo.username != "system:serviceaccount:autoscale-operator-system:autoscale-operator"
       && !request.userInfo.?groups.orValue([]).exists(g, g in ["autoscale.example.com:break-glass"])
-      && (object.?spec.?replicas.orValue(1) != oldObject.?spec.?replicas.orValue(1)
+      && (object.?spec.?replicas.orValue(1) == oldObject.?spec.?replicas.orValue(1)
+      ? params.spec.held.split("/" + request.name + "=", 2).size() == 2 || params.spec.held.split("/"
+      + request.name + "@open/", 2).size() == 2 || params.spec.held.split("/" + request.name
+      + "@keep/", 2).size() == 2 : object.?spec.?replicas.orValue(1) != oldObject.?spec.?replicas.orValue(1)
       && object.?spec.?replicas.orValue(1) != 0 && params.spec.held.split("/" + request.name
       + (oldObject.?spec.?replicas.orValue(1) == 0 ? "@idle/" : "="), 2).size() ==
       2 || object.?spec.?replicas.orValue(1) == 0 && oldObject.?spec.?replicas.orValue(1)
@@ -876,7 +887,7 @@ spec:
       || params.spec.held.split("/" + request.name + "@woken/", 2).size() == 2) ||
       object.?spec.?replicas.orValue(1) < oldObject.?spec.?replicas.orValue(1) &&
       params.spec.held.split("/" + request.name + "@keep/", 2).size() == 2)'
-    name: foreign-change-of-a-held-count
+    name: foreign-deploy-of-a-held-count
   matchConstraints:
     matchPolicy: Equivalent
     namespaceSelector: {}
@@ -893,18 +904,14 @@ spec:
       scope: '*'
   mutations:
   - jsonPatch:
-      expression: 'object.?spec.?replicas.orValue(1) < 0 || !object.metadata.?managedFields.orValue([]).exists(m,
-        !has(m.subresource) && "f:replicas" in m.?fieldsV1[?"f:spec"].orValue({}))
-        || oldObject.metadata.?annotations[?"kubectl.kubernetes.io/last-applied-configuration"].orValue("").contains("\"replicas\":")
-        && !object.metadata.?annotations[?"kubectl.kubernetes.io/last-applied-configuration"].orValue("\"replicas\":").contains("\"replicas\":")
-        || request.?dryRun.orValue(false) && object.metadata.?annotations[?"autoscale.example.com/suppressed-replicas"]
-        == optional.of(string(object.?spec.?replicas.orValue(1))) ? [] : (has(object.metadata.annotations)
-        ? [] : [JSONPatch{op: "add", path: "/metadata/annotations", value: {}}]) +
-        [JSONPatch{op: "add", path: "/metadata/annotations/autoscale.example.com~1suppressed-replicas",
-        value: string(object.?spec.?replicas.orValue(1))}, JSONPatch{op: "add", path:
-        "/metadata/annotations/autoscale.example.com~1suppressed-update", value: string(object.metadata.managedFields.filter(m,
-        !has(m.subresource) && "f:replicas" in m.?fieldsV1[?"f:spec"].orValue({}))[0].?time.orValue(""))
-        + " " + oldObject.metadata.resourceVersion}]'
+      expression: '!variables.asks ? ["replicas", "update"].filter(name, object.metadata.?annotations[?("autoscale.example.com/suppressed-"
+        + name)].hasValue()) .map(name, JSONPatch{op: "remove", path: "/metadata/annotations/autoscale.example.com~1suppressed-"
+        + name}) : (has(object.metadata.annotations) ? [] : [JSONPatch{op: "add",
+        path: "/metadata/annotations", value: {}}]) + [JSONPatch{op: "add", path:
+        "/metadata/annotations/autoscale.example.com~1suppressed-replicas", value:
+        string(object.?spec.?replicas.orValue(1))}, JSONPatch{op: "add", path: "/metadata/annotations/autoscale.example.com~1suppressed-update",
+        value: variables.repeats ? oldObject.metadata.?annotations[?"autoscale.example.com/suppressed-update"].value()
+        : variables.time + " " + oldObject.metadata.resourceVersion}]'
     patchType: JSONPatch
   - applyConfiguration:
       expression: 'Object{spec: Object.spec{replicas: oldObject.spec.replicas}}'
@@ -912,7 +919,22 @@ spec:
   paramKind:
     apiVersion: autoscale.example.com/v1alpha1
     kind: ScaleGuard
-  reinvocationPolicy: IfNeeded
+  reinvocationPolicy: Never
+  variables:
+  - expression: object.?spec.?replicas.orValue(1) != oldObject.?spec.?replicas.orValue(1)
+      && object.?spec.?replicas.orValue(1) >= 0 && object.metadata.?managedFields.orValue([]).exists(m,
+      !has(m.subresource) && "f:replicas" in m.?fieldsV1[?"f:spec"].orValue({})) &&
+      (!oldObject.metadata.?annotations[?"kubectl.kubernetes.io/last-applied-configuration"].orValue("").contains("\"replicas\":")
+      || object.metadata.?annotations[?"kubectl.kubernetes.io/last-applied-configuration"].orValue("\"replicas\":").contains("\"replicas\":"))
+    name: asks
+  - expression: string(object.metadata.managedFields.filter(m, !has(m.subresource)
+      && "f:replicas" in m.?fieldsV1[?"f:spec"].orValue({}))[0].?time.orValue("1970-01-01T00:00:00Z"))
+    name: time
+  - expression: oldObject.metadata.?annotations[?"autoscale.example.com/suppressed-replicas"]
+      == optional.of(string(object.?spec.?replicas.orValue(1))) && oldObject.metadata.?annotations[?"autoscale.example.com/suppressed-update"].hasValue()
+      && (request.?dryRun.orValue(false) || oldObject.metadata.?annotations[?"autoscale.example.com/suppressed-update"].value().startsWith(variables.time.substring(0,
+      size("2006-01-02T15:04"))))
+    name: repeats
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy
@@ -965,14 +987,14 @@ metadata:
     app.kubernetes.io/name: autoscale-operator
     app.kubernetes.io/version: v0.3.0
     helm.sh/chart: autoscale-operator-0.3.0
-  name: autoscale-operator-guard-forget
+  name: autoscale-operator-guard-record
 spec:
   failurePolicy: Ignore
   matchConditions:
-  - expression: |-
-      object.metadata.?annotations[?"autoscale.example.com/suppressed-replicas"].hasValue() && !request.?dryRun.orValue(false) && !object.metadata.?annotations[?"autoscale.example.com/suppressed-update"].orValue("").endsWith(" " + oldObject.metadata.resourceVersion) && (object.?spec.?replicas.orValue(1) != oldObject.?spec.?replicas.orValue(1) || object.metadata.?managedFields.orValue([]).exists(m,
-        m.manager == request.options.?fieldManager.orValue("") && !has(m.subresource) && "f:spec" in m.?fieldsV1.orValue({})))
-    name: a-deploy-follows-a-record
+  - expression: object.?spec.?replicas.orValue(1) != oldObject.?spec.?replicas.orValue(1)
+      || object.metadata.?annotations[?"autoscale.example.com/suppressed-update"].orValue("").endsWith("
+      " + oldObject.metadata.resourceVersion)
+    name: another-count-was-asked-for
   matchConstraints:
     matchPolicy: Equivalent
     namespaceSelector: {}
@@ -989,12 +1011,14 @@ spec:
       scope: '*'
   mutations:
   - jsonPatch:
-      expression: '[JSONPatch{op: "remove", path: "/metadata/annotations/autoscale.example.com~1suppressed-replicas"}]
-        + (object.metadata.?annotations[?"autoscale.example.com/suppressed-update"].hasValue()
-        ? [JSONPatch{op: "remove", path: "/metadata/annotations/autoscale.example.com~1suppressed-update"}]
-        : [])'
+      expression: 'object.metadata.?annotations[?"autoscale.example.com/suppressed-update"].orValue("").endsWith("
+        " + oldObject.metadata.resourceVersion) ? [JSONPatch{op: "add", path: "/spec/replicas",
+        value: oldObject.?spec.?replicas.orValue(1)}] : ["replicas", "update"].filter(name,
+        object.metadata.?annotations[?("autoscale.example.com/suppressed-" + name)].hasValue())
+        .map(name, JSONPatch{op: "remove", path: "/metadata/annotations/autoscale.example.com~1suppressed-"
+        + name}).filter(patch, object.?spec.?replicas.orValue(1) != oldObject.?spec.?replicas.orValue(1))'
     patchType: JSONPatch
-  reinvocationPolicy: Never
+  reinvocationPolicy: IfNeeded
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicyBinding
@@ -1037,9 +1061,9 @@ metadata:
     app.kubernetes.io/name: autoscale-operator
     app.kubernetes.io/version: v0.3.0
     helm.sh/chart: autoscale-operator-0.3.0
-  name: autoscale-operator-guard-forget
+  name: autoscale-operator-guard-record
 spec:
-  policyName: autoscale-operator-guard-forget
+  policyName: autoscale-operator-guard-record
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
