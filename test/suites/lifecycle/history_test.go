@@ -31,14 +31,16 @@ type history struct {
 	writes map[int64]instant
 	steps  []step
 	// disrupted has the pods that were evicted, lost their node or were deleted by hand.
-	disrupted   map[types.UID]bool
+	disrupted map[types.UID]bool
+	// endedAt has the first version at which a pod was seen to have been told to end.
+	endedAt     map[types.UID]int64
 	busySamples []busySample
 	// reported has the number of busy pods that each BusyPodRemoved event reports.
 	reported map[types.UID]int
 }
 
 func newHistory() history {
-	return history{writes: map[int64]instant{}, disrupted: map[types.UID]bool{}, reported: map[types.UID]int{}}
+	return history{writes: map[int64]instant{}, disrupted: map[types.UID]bool{}, endedAt: map[types.UID]int64{}, reported: map[types.UID]int{}}
 }
 
 // busySample is a response of a metric that tells which pods are busy.

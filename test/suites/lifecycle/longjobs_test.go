@@ -91,6 +91,9 @@ func (j judge) causeOf(r removal) (change, excuse) {
 		}
 		// The watch of the workload can be behind that of the pods.
 		isLater := byOperator && c.wall.After(r.after.wall) || c.steady > r.after.steady+sampleInterval
+		if ended, known := j.endedAt[r.uid]; known {
+			isLater = isLater || c.version > ended // One etcd numbers the versions of all objects.
+		}
 		isRecent := r.before.steady-c.steady <= promptly
 		switch {
 		case isLater || c.to >= c.from || j.kind.isStatefulSet() && (r.slot < int(c.to) || r.slot >= int(c.from)):

@@ -89,6 +89,7 @@ func (s *service) clockBehind() time.Duration {
 func (s *service) runPod(p *corev1.Pod, now time.Time) cluster.PodAction {
 	kubelet := podmodel.Kubelet{Established: s.established && s.cluster.elapsed() < 0, ClockBehind: s.clockBehind()}
 	if p.DeletionTimestamp != nil {
+		s.record(func(h *history) { h.endedAt[p.UID] = cmp.Or(h.endedAt[p.UID], versionOf(p)) })
 		s.vacate(p)
 		if *p.DeletionGracePeriodSeconds == 0 {
 			return cluster.PodAction{} // The API server removes it.

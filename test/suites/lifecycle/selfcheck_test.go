@@ -131,6 +131,9 @@ func TestJudge(t *testing.T) {
 			s.now.jobSlots, s.busyWait, s.now.sparesJobs, s.now.faults = []slots{{slot, slot}}, wait, true, []happening{longJobs}
 		}).pass(age)
 	}
+	endsAt := func(versionsAfterWrite int64) *story {
+		return jobIn(3, longBusyWait, time.Minute).operatorScales(2).with(func(s *story) { s.endedAt["3"] = s.version + versionsAfterWrite })
+	}
 	allBusy := func(s *story) { s.metrics, s.now.jobSlots = []metric{externalQueue}, []slots{{0, lastSlot}} }
 	reports := func(pods int) func(*story) { return func(s *story) { s.reported["event"] = pods } }
 	overruled := func() *story { return jobIn(0, shortBusyWait, 0).with(allBusy).pass(time.Minute).operatorScales(2) }
@@ -203,6 +206,10 @@ func TestJudge(t *testing.T) {
 			"rejects that after a scale-down that left new pods",
 			opaque().operatorScales(6).with(func(s *story) { s.set(5) }).pass(2 * pollInterval).operatorScales(8).review(), ruleNoExcess,
 		},
+		{
+			"accepts that if the older replicas alone explain it",
+			opaque().with(slowPods).pass(time.Minute).loadIs(load{5, 5}).operatorScales(5).pass(pollInterval).operatorScales(8).review(), "",
+		},
 		{"rejects a wake without a cause", asleep().operatorScales(1).review(), ruleNoExcess},
 		{"accepts that after a stall", asleep().with(stall).pass(sampleInterval).operatorScales(1).review(), ""},
 		{
@@ -222,6 +229,8 @@ func TestJudge(t *testing.T) {
 			"accepts the loss of a job to an eviction",
 			jobIn(3, longBusyWait, time.Minute).with(func(s *story) { s.disrupted["3"] = true }).operatorScales(2).pass(window).review(), "",
 		},
+		{"accepts the loss of a job whose pod was ending before the write", endsAt(-1).pass(window).review(), ""},
+		{"rejects that if it was told to end afterwards", endsAt(+1).pass(window).review(), ruleSparesJobs},
 		{"accepts events that report the removed pods", overruled().with(reports(2)).pass(2 * window).review(), ""},
 		{"rejects events that report too few", overruled().with(reports(1)).pass(2 * window).review(), ruleReportsJobs},
 		{"rejects events that report too many", overruled().with(reports(3)).pass(2 * window).review(), ruleReportsJobs},

@@ -157,14 +157,24 @@ func (j judge) addsUnneededPods(c change, earlier []change) (enough int32, excee
 		j.judges(ruleNoExcess)
 		return enough, false
 	}
+	presumed := j.presumedReady(c, earlier)
 	return enough, !j.accepts(cmp.Or(
 		oldSample.when(c.to <= (demand*most+fewest-1)/fewest),
 		restoresCount.when(slices.ContainsFunc(earlier, func(e change) bool { return e.to >= c.to })),
 		wakesOnLeaving.when(c.from == 0),
 		finishesDeploy.when(j.finishesDeploy(c)),
-		invisiblePods.when(j.kind == opaqueKind && c.wall.Sub(j.lastRiseTo(c.from, earlier).wall) >= opaqueWarmup-pollInterval),
+		invisiblePods.when(j.kind == opaqueKind && (presumed == c.from || c.to <= (demand*presumed+fewest-1)/fewest)),
 		rolloutRaises.when(j.kind == deployment && c.to <= 2*enough && j.lately(podsKnownAfter, c.instant, (*moment).rolloutWaits)),
 	))
+}
+
+// presumedReady returns how many replicas were old enough at a write to count as ready, where no pod can be seen.
+func (j judge) presumedReady(c change, earlier []change) int32 {
+	count := c.from
+	for count > 0 && c.wall.Sub(j.lastRiseTo(count, earlier).wall) < opaqueWarmup-pollInterval {
+		count--
+	}
+	return count
 }
 
 // lastRiseTo returns the change since which there have been at least count replicas.
