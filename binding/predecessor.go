@@ -45,6 +45,13 @@ func latestPredecessor(known *v1alpha1.ManagerReference, seen *ManagerError) *v1
 	return &v1alpha1.ManagerReference{Resource: seen.Resource, Name: seen.Name}
 }
 
+// HasPredecessor reports whether another replica manager has scaled the workload until lately. The watch that feeds
+// Departed can be behind the cache in which that manager is already gone, so the binding's own record counts too.
+func (a *Arbiter) HasPredecessor(b *v1alpha1.ScaleBinding) bool {
+	hasWaited := b.Spec.TargetUID == "" && b.Spec.Predecessor != nil
+	return hasWaited || a.Departed != nil && a.Departed(b.Namespace, string(keyOf(b))) != nil
+}
+
 func (e *ManagerError) isCreatedHPA() bool { return e.Kind == HPAKind && e.CreatedBy != "" }
 
 // Departed returns the replica manager that stopped scaling a workload within the last hour, or nil.

@@ -58,10 +58,8 @@ func (o *Owner) confirm(ctx context.Context, f *count.Facts, contention *v1alpha
 	if c.Binding, err = o.ownBinding(ctx, f); err != nil {
 		return err
 	}
-	if f.TakesOver() && o.Arbiter.Departed != nil && o.Arbiter.Departed(f.AutoScaler.Namespace, string(f.Target.Key)) != nil {
-		c.Inherited = o.Lowered(f.Target.UID)
-	}
-	c.Zero = count.WhoseZero(f.AutoScaler, &f.Target, stored.Read(f.AutoScaler, c.Binding, f.Now), c.Inherited)
+	recorded := stored.Read(f.AutoScaler, c.Binding, f.Now)
+	c.Zero = count.WhoseZero(f.AutoScaler, &f.Target, recorded, 0)
 	if f.Paused() {
 		// Before anything can fail, so that the user can scale by hand.
 		if c.Binding, err = o.Arbiter.SetPause(ctx, c.Binding, f.PauseMode()); err != nil {
@@ -75,6 +73,10 @@ func (o *Owner) confirm(ctx context.Context, f *count.Facts, contention *v1alpha
 	}
 	if err != nil {
 		return err
+	}
+	if f.TakesOver() && o.Arbiter.HasPredecessor(c.Binding) {
+		c.Inherited = o.Lowered(f.Target.UID)
+		c.Zero = count.WhoseZero(f.AutoScaler, &f.Target, recorded, c.Inherited)
 	}
 	defer o.Locks.Lock(f.Target.BindingName())()
 	ctx, cancel := context.WithTimeout(ctx, claimDeadline)

@@ -7,8 +7,10 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
@@ -16,7 +18,9 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/controller/internal/count"
+	"example.com/platform/autoscale-operator/controller/internal/keylock"
 	"example.com/platform/autoscale-operator/controller/internal/target"
 	"example.com/platform/autoscale-operator/test/env/builders"
 )
@@ -101,6 +105,36 @@ func TestWhoStandsByClaimsByLiveReadsWhenTheCacheNamesNoHolderAnyMore(t *testing
 	claimed, err := w.claims(t)
 	require.NoError(t, err)
 	assert.Equal(t, w.waiter.UID, claimed.Spec.OwnerUID)
+}
+
+// noManagers is a cache in which no other replica manager is left.
+type noManagers struct{}
+
+func (noManagers) Find(context.Context, string, string) error     { return nil }
+func (noManagers) FindLive(context.Context, string, string) error { return nil }
+
+func TestATakeoverInheritsTheCountBeforeTheWatchHasSeenTheHPAGo(t *testing.T) {
+	w := waitsBehind(t)
+	b, key := &v1alpha1.ScaleBinding{}, client.ObjectKey{Namespace: "ns", Name: "web"}
+	for _, store := range []client.Client{w.cached, w.live} {
+		require.NoError(t, store.Get(t.Context(), key, b))
+		b.Spec.OwnerRef.Name, b.Spec.OwnerUID, b.Spec.TargetUID = w.waiter.Name, w.waiter.UID, ""
+		b.Spec.Predecessor = &v1alpha1.ManagerReference{Resource: "hpa", Name: "web"}
+		require.NoError(t, store.Update(t.Context(), b))
+	}
+	w.Managers, w.Arbiter.Managers, w.Locks = noManagers{}, noManagers{}, &keylock.Locks{}
+	w.Arbiter.Departed = func(string, string) *binding.ManagerError { return nil }
+	w.Lowered = func(types.UID) int32 { return 6 }
+	f := count.Facts{Now: noon, AutoScaler: w.waiter, Target: target.Of(w.waiter)}
+	d, err := workload.Deployment.View(&appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{UID: "d"}, Spec: appsv1.DeploymentSpec{Replicas: new(int32(1))}})
+	require.NoError(t, err)
+	f.Target.Object, f.Target.UID, f.Target.Replicas = d, "d", 1
+
+	claim, _, err := w.Claim(t.Context(), f, nil)
+
+	require.NoError(t, err)
+	require.NotNil(t, claim.Ownership)
+	assert.EqualValues(t, 6, claim.Inherited)
 }
 
 func TestABindingFreedWithoutARecordStillBelongsToItsLastOwner(t *testing.T) {

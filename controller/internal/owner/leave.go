@@ -2,7 +2,6 @@ package owner
 
 import (
 	"context"
-	"fmt"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -41,9 +40,9 @@ func (o *Owner) leave(ctx context.Context, b *v1alpha1.ScaleBinding, a *v1alpha1
 	case successor != nil:
 		return 0, o.Arbiter.Release(ctx, b, zero)
 	case zero.WakeReplicas == 0:
-		return 0, o.leaveAtZero(ctx, b, zero, "AutoScaler %s was paused or given another target while it was idle")
+		return 0, o.leaveAtZero(ctx, b, zero, "AutoScaler "+b.Spec.OwnerRef.Name+" was paused or given another target while it was idle")
 	case deleted && !zero.IgnoreManifestZero && o.isDeployedAtZero(ctx, b):
-		return 0, o.leaveAtZero(ctx, b, zero, "its manifest asks for 0 replicas and AutoScaler %s was deleted")
+		return 0, o.leaveAtZero(ctx, b, zero, "its manifest asks for 0 replicas and AutoScaler "+b.Spec.OwnerRef.Name+" was deleted")
 	}
 	return o.leaveWoken(ctx, b, zero)
 }
@@ -89,15 +88,14 @@ func (o *Owner) leaveWoken(ctx context.Context, b *v1alpha1.ScaleBinding, zero b
 }
 
 // leaveAtZero frees the binding of an idle workload that is owed no wake. Nothing reports on that workload any more,
-// so it gets an event. The cause has a placeholder for the owner's name.
+// so it gets an event.
 func (o *Owner) leaveAtZero(ctx context.Context, b *v1alpha1.ScaleBinding, zero binding.Zero, cause string) error {
-	owner := b.Spec.OwnerRef.Name
 	if err := o.Arbiter.Release(ctx, b, zero); err != nil {
 		return err
 	}
 	if w, _ := WorkloadOf(ctx, o.Workloads, o.Kinds, b); w != nil && w.HasReplicas && w.Replicas == 0 {
 		o.Events.Eventf(w.Object, nil, corev1.EventTypeWarning, events.LeftAtZero, events.ActionScale,
-			"stays at 0, because %s; an HPA does not start it, but kubectl scale does", fmt.Sprintf(cause, owner))
+			"stays at 0, because %s; an HPA does not start it, but kubectl scale does", cause)
 	}
 	return nil
 }
