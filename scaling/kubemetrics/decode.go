@@ -90,6 +90,16 @@ func decodeItems[Item any](body []byte) ([]Item, error) {
 	return list.Items, nil
 }
 
+// newestPod returns the latest time in a response of the resource metrics API, and otherwise the zero time.
+func (r *response) newestPod() (newest time.Time) {
+	for i := range r.pods {
+		if at := r.pods[i].Timestamp; at.After(newest) {
+			newest = at
+		}
+	}
+	return newest
+}
+
 // timeOf returns the time of a sample. Some adapters leave it out, and the sample then counts as new.
 func (r *response) timeOf(timestamp time.Time) time.Time {
 	if timestamp.IsZero() {

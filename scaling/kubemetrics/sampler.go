@@ -57,8 +57,7 @@ func NewSampler(config *rest.Config, mapper meta.RESTMapper, opts SamplerOptions
 		Plan: plan,
 		Fetch: func(ctx context.Context, r *request, _ func(string) bool) (*response, sampler.Outcome) {
 			resp := c.fetch(ctx, r)
-			outcome := resp.outcome()
-			return resp, outcome
+			return resp, resp.outcome()
 		},
 		Evaluate: func(q *Query, r *response) (scaling.Sample, bool) { return q.evaluate(r), true },
 		Overdue:  overdue,
@@ -105,7 +104,7 @@ func plan(q *Query) sampler.Plan[request] {
 
 func (r *response) outcome() sampler.Outcome {
 	if r.failure == nil {
-		return sampler.Outcome{Arrived: r.arrived}
+		return sampler.Outcome{Arrived: r.arrived, Measured: r.newestPod()}
 	}
 	return sampler.Outcome{Arrived: r.arrived, Failed: true, TimedOut: r.failure.reason == reasonTimeout, RetryAfter: r.failure.retryAfter}
 }

@@ -65,10 +65,26 @@ func TestResourceMetrics(t *testing.T) {
 			for i := range 30 {
 				e.subscribe(t, Subscriber(fmt.Sprint(i)), "shop", time.Duration(1+i%2)*interval, metrics[i%3])
 			}
-			pass(10*interval - time.Second)
-			assert.Len(t, e.sent(), 10)
+			pass(6 * interval) // The search for metrics-server's refresh has ended.
+			before := len(e.sent())
+			pass(10 * interval)
+			assert.Len(t, e.sent(), before+10)
 			assert.Equal(t, "/apis/metrics.k8s.io/v1beta1/namespaces/shop/pods?", e.sent()[0])
 			assert.Same(t, e.sample(t, "0").Usage, e.sample(t, "3").Usage)
+		})
+	})
+	t.Run("polls follow metrics-server's refresh", func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
+			refreshed := func() time.Time { return time.Now().Add(-7 * time.Second).Truncate(interval).Add(7 * time.Second) }
+			e := startEnv(t, nil, func(w http.ResponseWriter, r *http.Request) {
+				p := pod("web", container("app", "1", "1Mi"))
+				p.Timestamp.Time = refreshed().Add(-10 * time.Second) // as the kubelet has measured it
+				podList(p)(w, r)
+			})
+			e.subscribe(t, "a", "shop", interval, resourceMetric("cpu"))
+			pass(4 * interval)
+			_, arrived, _ := e.Samples("a", time.Now())
+			assert.WithinRange(t, arrived, refreshed(), refreshed().Add(2*time.Second))
 		})
 	})
 	t.Run("the configuration's rate limit delays no namespace", func(t *testing.T) {

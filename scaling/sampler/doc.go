@@ -5,6 +5,7 @@
 //	source.go   what a source provides
 //	sampler.go  subscriptions, and the loop that sends requests
 //	poll.go     one request, shared by all queries that it answers
+//	refresh.go  when a server renews its values, so that polls can follow that
 //	metric.go   which of a query's samples counts
 //	slots.go    how many requests run at once, and whose is next; retryafter.go when to pause
 //

@@ -1,6 +1,7 @@
 package sampler
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -14,16 +15,23 @@ type poll[Query, Request comparable, Response any] struct {
 	request    Request
 	background *Schedule
 	evaluate   func(*Query, Response) (scaling.Sample, bool)
-	pool       *slots
+	pool       *server
 
 	users    map[string][]*metric[Query, Request, Response] // by the part that they read
 	interval time.Duration                                  // the shortest of the users', 0 before the first
-	phase    time.Time                                      // later requests are a multiple of the interval away from it
+	phase    time.Time                                      // later requests are a multiple of the interval away from it, or from a refresh
 	queued   bool                                           // or running
 
 	response Response  // the newest
 	arrived  time.Time // zero before the first response
+	measured time.Time // that of its outcome
 	raised   raisedUsages
+}
+
+// server is what the polls of a pool share.
+type server struct {
+	*slots
+	refresh refresh
 }
 
 // add subscribes a metric. It has a sample at once if the last response has its part.
@@ -54,9 +62,10 @@ func (p *poll[Query, Request, Response]) remove(m *metric[Query, Request, Respon
 }
 
 // publish updates the sample of each user and returns the subscribers to wake. Those with a longer
-// interval than the poll's skip responses.
+// interval than the poll's skip responses. The others also skip an early one, unless it has newer values.
 func (p *poll[Query, Request, Response]) publish(response Response, outcome Outcome) []Subscriber {
-	p.response, p.arrived, p.raised = response, outcome.Arrived, nil
+	isNewer := outcome.Measured.After(p.measured)
+	p.response, p.arrived, p.measured, p.raised = response, outcome.Arrived, outcome.Measured, nil
 	var woken []Subscriber
 	shortest := time.Duration(0)
 	for _, users := range p.users {
@@ -65,7 +74,7 @@ func (p *poll[Query, Request, Response]) publish(response Response, outcome Outc
 				m.update(sample, p.arrived)
 			}
 			m.late = false
-			if p.arrived.Sub(m.woken) > m.interval-p.interval/2 {
+			if p.arrived.Sub(m.woken) > m.interval-p.interval/2 || isNewer && m.interval == p.interval {
 				m.woken = p.arrived
 				woken = append(woken, m.id)
 			}
@@ -77,16 +86,19 @@ func (p *poll[Query, Request, Response]) publish(response Response, outcome Outc
 	if shortest > 0 {
 		p.interval = shortest
 	}
-	p.due = p.next(outcome)
+	p.due = p.next(outcome, isNewer)
 	return woken
 }
 
 // next returns when the request is due again. One that took longer than the interval skips a turn.
-func (p *poll[Query, Request, Response]) next(outcome Outcome) time.Time {
+func (p *poll[Query, Request, Response]) next(outcome Outcome, isNewer bool) time.Time {
 	if p.background != nil && outcome.Failed {
 		return outcome.Arrived.Add(p.background.Retry)
 	}
-	since := outcome.Arrived.Sub(p.phase) % p.interval
+	if p.pool.refresh.observe(&p.job, outcome, isNewer) {
+		return outcome.Arrived.Add(probeInterval)
+	}
+	since := outcome.Arrived.Sub(cmp.Or(p.pool.refresh.phase, p.phase)) % p.interval
 	if since < 0 {
 		since += p.interval
 	}

@@ -44,7 +44,7 @@ type Sampler[Query, Request comparable, Response any] struct {
 	mu            sync.Mutex
 	subscriptions map[Subscriber][]*metric[Query, Request, Response]
 	polls         map[Request]*poll[Query, Request, Response]
-	pools         map[Pool]*slots
+	pools         map[Pool]*server
 }
 
 // New returns a sampler that sends nothing before Run.
@@ -54,7 +54,7 @@ func New[Query, Request comparable, Response any](source Source[Query, Request, 
 		opts:          opts,
 		subscriptions: map[Subscriber][]*metric[Query, Request, Response]{},
 		polls:         map[Request]*poll[Query, Request, Response]{},
-		pools:         map[Pool]*slots{},
+		pools:         map[Pool]*server{},
 	}
 }
 
@@ -198,7 +198,7 @@ func (s *Sampler[Query, Request, Response]) pollFor(plan *Plan[Request], when ti
 		return p
 	}
 	if s.pools[plan.Pool] == nil {
-		s.pools[plan.Pool] = newSlots(plan.Pool.Slots)
+		s.pools[plan.Pool] = &server{slots: newSlots(plan.Pool.Slots)}
 		s.pools[plan.Pool].limitsTenants = plan.LimitsTenants
 	}
 	p := &poll[Query, Request, Response]{

@@ -65,6 +65,9 @@ type Schedule struct {
 type Outcome struct {
 	// Arrived is the time of the response.
 	Arrived time.Time
+	// Measured is the time of the newest value, from a server that may renew all its values at once. Polls
+	// then follow those refreshes. It is zero for other servers, and without a value.
+	Measured time.Time
 	// Failed is true if the response has no result.
 	Failed bool
 	// TimedOut is true if any part of the request ran into its timeout.

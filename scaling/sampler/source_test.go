@@ -29,10 +29,13 @@ type request struct {
 	background                bool
 }
 
+func (r *request) subscriber() Subscriber { return Subscriber(r.tenant + "/" + r.name) }
+
 // behavior is how the server responds to a request.
 type behavior struct {
 	takes, retryAfter time.Duration
 	fails             bool
+	measured          time.Time
 }
 
 // env is a sampler with a source without a network, for synctest bubbles.
@@ -43,12 +46,15 @@ type env struct {
 	respond       func(request) behavior
 	sent          map[request][]time.Time
 	running, peak int
+	// woken is called with the time of the newest value that a subscriber has been sent. It may be nil.
+	woken    func(id Subscriber, measured time.Time)
+	measured map[Subscriber]time.Time
 }
 
 // startEnv runs a sampler with 8 slots per pool until the test ends.
 func startEnv(t *testing.T, jitter func() float64, respond func(request) behavior) *env {
 	t.Helper()
-	e := &env{respond: respond, sent: map[request][]time.Time{}}
+	e := &env{respond: respond, sent: map[request][]time.Time{}, measured: map[Subscriber]time.Time{}}
 	e.Sampler = New(Source[request, request, bool]{
 		Plan: func(r *request) Plan[request] {
 			plan := Plan[request]{Request: *r, Pool: Pool{r.pool, 8}, Group: r.group, Tenant: r.tenant, MaxAge: time.Minute, Timeout: timeout}
@@ -68,7 +74,7 @@ func startEnv(t *testing.T, jitter func() float64, respond func(request) behavio
 			return scaling.Sample{Reason: map[bool]string{false: "Overdue", true: "Paused"}[paused]}
 		},
 		Report: func(*request, bool, bool) {},
-	}, Options{Clock: realClock{}, Jitter: jitter})
+	}, Options{Clock: realClock{}, Jitter: jitter, Wake: e.wake})
 	ctx, stop := context.WithCancel(t.Context())
 	done := make(chan error)
 	go func() { done <- e.Run(ctx) }()
@@ -85,6 +91,7 @@ func (e *env) fetch(ctx context.Context, r *request, _ func(string) bool) (bool,
 	var b behavior
 	e.locked(func() {
 		b, e.sent[*r] = e.respond(*r), append(e.sent[*r], time.Now())
+		e.measured[r.subscriber()] = b.measured
 		e.running++
 		e.peak = max(e.peak, e.running)
 	})
@@ -94,7 +101,15 @@ func (e *env) fetch(ctx context.Context, r *request, _ func(string) bool) (bool,
 	case <-time.After(min(b.takes, timeout)):
 	}
 	timedOut := b.takes > timeout
-	return b.fails || timedOut, Outcome{Arrived: time.Now(), Failed: b.fails || timedOut, TimedOut: timedOut, RetryAfter: b.retryAfter}
+	return b.fails || timedOut, Outcome{Arrived: time.Now(), Measured: b.measured, Failed: b.fails || timedOut, TimedOut: timedOut, RetryAfter: b.retryAfter}
+}
+
+func (e *env) wake(id Subscriber, _ bool) {
+	e.locked(func() {
+		if e.woken != nil {
+			e.woken(id, e.measured[id])
+		}
+	})
 }
 
 func (e *env) locked(f func()) {
@@ -104,7 +119,7 @@ func (e *env) locked(f func()) {
 }
 
 func (e *env) subscribe(r request) {
-	e.Subscribe(Subscriber(r.tenant+"/"+r.name), interval, []request{r})
+	e.Subscribe(r.subscriber(), interval, []request{r})
 }
 
 // count returns how many of the requests that were sent match.

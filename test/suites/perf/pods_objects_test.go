@@ -90,16 +90,24 @@ func newCPUHPA(i int) *autoscalingv2.HorizontalPodAutoscaler {
 	return hpa
 }
 
-// podsUsage is the source of the metrics API. A change shows at once, without the delay of
-// metrics-server, which would be the same for both autoscalers.
+// podsUsage is the source of the metrics API. Like metrics-server, it renews all values at once, every 15 s.
 type podsUsage struct {
+	started time.Time
+
 	mu sync.RWMutex
 	// pods are by namespace, and doubled by the name of the workload.
 	pods    map[string][]metav1.ObjectMeta
 	doubled map[string]time.Time
 }
 
-func newPodsUsage() *podsUsage { return &podsUsage{pods: map[string][]metav1.ObjectMeta{}} }
+func newPodsUsage() *podsUsage {
+	return &podsUsage{started: time.Now(), pods: map[string][]metav1.ObjectMeta{}}
+}
+
+// lastRefresh returns the latest refresh at or before a time.
+func (u *podsUsage) lastRefresh(at time.Time) time.Time {
+	return u.started.Add(at.Sub(u.started).Truncate(podsPoll))
+}
 
 func (u *podsUsage) addWorkload(i int) {
 	u.mu.Lock()
@@ -131,11 +139,11 @@ func containerUsage(millicores int64) []metricsv1beta1.ContainerMetrics {
 func (u *podsUsage) PodMetrics(namespace string) []metricsv1beta1.PodMetrics {
 	u.mu.RLock()
 	defer u.mu.RUnlock()
-	now := metav1.Now()
+	refreshed := u.lastRefresh(time.Now())
 	metrics := make([]metricsv1beta1.PodMetrics, len(u.pods[namespace]))
 	for i, pod := range u.pods[namespace] {
-		metrics[i] = metricsv1beta1.PodMetrics{ObjectMeta: pod, Timestamp: now, Window: metav1.Duration{Duration: podsPoll}, Containers: firstUsage}
-		if at, found := u.doubled[pod.Labels["app"]]; found && now.After(at) {
+		metrics[i] = metricsv1beta1.PodMetrics{ObjectMeta: pod, Timestamp: metav1.NewTime(refreshed), Window: metav1.Duration{Duration: podsPoll}, Containers: firstUsage}
+		if at, found := u.doubled[pod.Labels["app"]]; found && !refreshed.Before(at) {
 			metrics[i].Containers = doubledUsage
 		}
 	}

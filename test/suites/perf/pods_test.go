@@ -22,10 +22,10 @@ import (
 const (
 	// podsPoll is the default poll interval of both the operator and the HPA controller.
 	podsPoll = 15 * time.Second
-	// podsChangePeriod is the time over which the changes of all workloads are spread.
+	// podsChangePeriod is the time over which the surges are spread.
 	podsChangePeriod = 4 * podsPoll
-	// maxBehindHPA allows for the live reads before each write, which the HPA controller does not make.
-	maxBehindHPA  = 500 * time.Millisecond
+	// surgingOneIn is the share of the workloads that surge.
+	surgingOneIn  = 10
 	maxHeapPerPod = 3 << 10
 	hpaUser       = "system:serviceaccount:kube-system:horizontal-pod-autoscaler"
 )
@@ -50,21 +50,24 @@ func TestPods(t *testing.T) {
 	t.Logf("%d workloads with %d pods in %d namespaces, polled every %s\n%sthe operator's live heap is %.1f MiB without the pods and %.1f MiB with them: %.0f bytes per pod",
 		b.workloads, pods, b.namespaces(), podsPoll, reactionTable(operator, hpa), mebibytes(heapWithoutPods), mebibytes(heapWithPods), heapPerPod)
 
-	assert.LessOrEqual(t, operator.p99(), podsPoll+time.Second, "p99 from a changed metric to the write")
-	assert.LessOrEqual(t, operator.p99(), hpa.p99()+maxBehindHPA, "p99 from a changed metric to the write, compared with the HPA's")
+	assert.LessOrEqual(t, operator.median(), hpa.median()/3, "median from a new value to the write, compared with the HPA's")
+	assert.LessOrEqual(t, operator.p99(), hpa.p99(), "p99 from a new value to the write, compared with the HPA's")
 	assert.LessOrEqual(t, operator.requestsPerPoll(), hpa.requestsPerPoll()/10, "metrics requests per poll interval, compared with the HPA's")
-	assert.LessOrEqual(t, operator.requests, b.namespaces()*(int(operator.took/podsPoll)+1), "metrics requests: one per namespace and poll interval")
+	search := int(podsPoll/time.Second) + b.namespaces()
+	assert.LessOrEqual(t, operator.requests, b.namespaces()*int(operator.took/podsPoll)+search, "metrics requests: one per namespace and poll interval")
 	assert.LessOrEqual(t, heapPerPod, float64(maxHeapPerPod), "bytes of heap per watched pod")
 }
 
-// reaction is how an autoscaler responded when the usage of every workload doubled.
+// reaction is how an autoscaler responded when the usage of some workloads doubled.
 type reaction struct {
 	autoscaler string
-	// delays are the times from each change to the write of the new replica count.
+	// delays are the times from each new value in the metrics API to the write of the new replica count.
 	delays   []time.Duration
 	requests int
 	took     time.Duration
 }
+
+func (r reaction) median() time.Duration { return quantile(r.delays, 0.5) }
 
 func (r reaction) p99() time.Duration { return quantile(r.delays, 0.99) }
 
@@ -72,8 +75,8 @@ func (r reaction) requestsPerPoll() float64 {
 	return float64(r.requests) * podsPoll.Seconds() / r.took.Seconds()
 }
 
-// doubleUsage changes each workload at a random moment, which is the same for both autoscalers,
-// and waits until all have been scaled.
+// doubleUsage changes a tenth of the workloads, each at a random refresh that is the same for both autoscalers,
+// and waits until those have been scaled.
 func (b *podsBench) doubleUsage(autoscaler, user string) reaction {
 	b.Helper()
 	watch, err := b.env.Client.Watch(b.Context(), &appsv1.DeploymentList{}, b.fromNow())
@@ -82,9 +85,10 @@ func (b *podsBench) doubleUsage(autoscaler, user string) reaction {
 
 	random := rand.New(rand.NewPCG(1, 2))
 	start, requestsBefore := time.Now(), b.metricsAPI.Requests(user)
+	first := b.usage.lastRefresh(start).Add(2 * podsPoll)
 	pending := map[string]time.Time{}
-	for i := range b.workloads {
-		pending[workloadName(i)] = start.Add(time.Duration(random.Int64N(int64(podsChangePeriod))))
+	for _, i := range random.Perm(b.workloads)[:b.workloads/surgingOneIn] {
+		pending[workloadName(i)] = first.Add(time.Duration(random.Int64N(int64(podsChangePeriod))).Truncate(podsPoll))
 	}
 	b.usage.doubleAt(pending)
 
@@ -93,7 +97,7 @@ func (b *podsBench) doubleUsage(autoscaler, user string) reaction {
 	for len(pending) > 0 {
 		select {
 		case <-timeout:
-			b.Fatalf("the %s did not scale %d of %d workloads", autoscaler, len(pending), b.workloads)
+			b.Fatalf("the %s did not scale %d of %d workloads", autoscaler, len(pending), b.workloads/surgingOneIn)
 		case event := <-watch.ResultChan():
 			d, ok := event.Object.(*appsv1.Deployment)
 			require.True(b, ok, "the watch of Deployments ended: %v", event.Object)
@@ -105,9 +109,12 @@ func (b *podsBench) doubleUsage(autoscaler, user string) reaction {
 			}
 		}
 	}
-	r.took, r.requests = time.Since(start), b.metricsAPI.Requests(user)-requestsBefore
+	// Requests are counted over whole intervals, because the operator sends its own all at once.
+	r.took = time.Since(start).Truncate(podsPoll) + podsPoll
+	b.await("the end of the interval", func() bool { return time.Since(start) >= r.took })
+	r.requests = b.metricsAPI.Requests(user)-requestsBefore
 	require.Positive(b, r.requests, "metrics requests of %s", user)
-	b.progress("the " + autoscaler + " has scaled all workloads")
+	b.progress("the " + autoscaler + " has scaled the workloads")
 	return r
 }
 
@@ -125,7 +132,7 @@ func reactionTable(reactions ...reaction) string {
 	fmt.Fprintln(table, "autoscaler\tp50 s\tp99 s\tmax s\tmetrics requests per poll interval")
 	for _, r := range reactions {
 		fmt.Fprintf(table, "%s\t%.2f\t%.2f\t%.2f\t%.0f\n",
-			r.autoscaler, quantile(r.delays, 0.5).Seconds(), r.p99().Seconds(), quantile(r.delays, 1).Seconds(), r.requestsPerPoll())
+			r.autoscaler, r.median().Seconds(), r.p99().Seconds(), quantile(r.delays, 1).Seconds(), r.requestsPerPoll())
 	}
 	_ = table.Flush() // a strings.Builder never fails
 	return report.String()
