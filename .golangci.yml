@@ -11,6 +11,7 @@ run:
     - upgrade
     - lifecycle
     - keda
+    - surge
     - gitops
 
 formatters:

@@ -53,6 +53,8 @@ RUN ?=
 CELLS ?= 32
 # Random scale-downs of test-busy.
 SCALE_DOWNS ?= 200
+# How often bench-surge repeats each load.
+PHASES ?= 3
 # HPAs of bench-recommend.
 HPAS ?= 15
 # A folder with recorded loads for the scoreboard.
@@ -78,6 +80,8 @@ READY_DELAY ?= 2s
 NUMBERS := ./scaling ./scaling/spec ./api/v1alpha1
 # Packages with goroutines of their own.
 CONCURRENT := ./binding ./certs ./cmd/manager ./controller ./controller/internal/busy ./controller/internal/fairqueue ./controller/internal/keylock ./controller/internal/telemetry ./scaling/kubemetrics ./scaling/kubepods ./scaling/prometheus ./scaling/sampler ./webhook
+# What a real node and its control plane run.
+NODE_TOOLS := etcd,kube-apiserver,kube-controller-manager,kube-scheduler,kubectl,kubelet,kube-proxy,coredns
 # The tests of test/suites/integration that `make test` runs: the acceptance rows, and the quickest tests of
 # the invariants that no unit test covers.
 CORE_TESTS := ^Test(Acceptance|Invariant)_
@@ -296,12 +300,12 @@ test-lifecycle-batch: ## Run one small batch of test-lifecycle.
 
 .PHONY: test-node
 test-node: ## Run the tests of a real node (root; containerd, runc, containernetworking-plugins, iptables).
-	@$(CLUSTER) build --tools=etcd,kube-apiserver,kube-controller-manager,kube-scheduler,kubectl,kubelet,kube-proxy,coredns,certmanager >/dev/null
+	@$(CLUSTER) build --tools=$(NODE_TOOLS),certmanager >/dev/null
 	@$(GO) test -tags=e2e -timeout=30m -count=1 -v ./test/env/node
 
 .PHONY: e2e
 e2e: ## Run the acceptance tests on a real node (needs what test-node needs, redis-server and prometheus-redis-exporter). KUBECONFIG=file LOAD='kind load image-archive' uses your cluster.
-	@$(CLUSTER) build --tools=etcd,kube-apiserver,kube-controller-manager,kube-scheduler,kubectl,kubelet,kube-proxy,coredns,certmanager,metrics-server,prometheus-static,helm4 >/dev/null
+	@$(CLUSTER) build --tools=$(NODE_TOOLS),certmanager,metrics-server,prometheus-static,helm4 >/dev/null
 	@E2E_KUBECONFIG='$(if $(filter command line,$(origin KUBECONFIG)),$(KUBECONFIG))' E2E_LOAD='$(LOAD)' \
 		$(GO) test -tags=e2e -timeout=75m -count=1 -parallel=8 -v ./test/suites/e2e
 
@@ -332,6 +336,11 @@ bench-burst: ## Measure the decision lag of running AutoScalers while many are c
 .PHONY: bench-pods
 bench-pods: ## Compare the operator with Kubernetes' HPA controller on 2,000 workloads that scale on CPU. WORKLOADS=2000.
 	@WORKLOADS=$(WORKLOADS) $(GO) test -tags=$(BUILD_TAGS),perf -timeout=30m -count=1 -v -run 'TestPods$$' ./test/suites/perf
+
+.PHONY: bench-surge
+bench-surge: ## Count the requests that fail in surges under the operator, the HPA controller and KEDA (needs what test-node needs). PHASES=3.
+	@$(CLUSTER) build --tools=$(NODE_TOOLS),metrics-server,prometheus-static,helm4,keda-operator,keda-metrics-server,prometheus-adapter >/dev/null
+	@SURGE_PHASES=$(PHASES) $(GO) test -tags=e2e,surge -timeout=2h -count=1 -v -run='^TestSurge$$' ./test/suites/e2e
 
 .PHONY: bench-busy
 bench-busy: ## Compare the work that scale-downs interrupt under Kubernetes' HPA controller and under the operator.

@@ -9,8 +9,10 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
@@ -37,30 +39,42 @@ func Start(ctx context.Context, admin *rest.Config, source Source) (*Server, err
 		return nil, err
 	}
 	s := newServer(source)
-	if err := register(ctx, client, s.apis, s.server.Listener.Addr().(*net.TCPAddr).Port); err != nil {
+	err = Register(ctx, admin, s.server.Listener.Addr().(*net.TCPAddr).Port, s.apis...)
+	if err == nil {
+		err = awaitDiscovery(ctx, client, s.apis)
+	}
+	if err != nil {
 		s.Close()
 		return nil, fmt.Errorf("register the metrics APIs: %w", err)
 	}
 	return s, nil
 }
 
-func register(ctx context.Context, client kubernetes.Interface, apis []schema.GroupVersion, port int) error {
+// Register makes the API server forward APIs to a port on loopback, instead of to any earlier server.
+func Register(ctx context.Context, admin *rest.Config, port int, apis ...schema.GroupVersion) error {
+	client, err := kubernetes.NewForConfig(admin)
+	if err != nil {
+		return err
+	}
 	// An ExternalName lets the API server reach a process that has no pod.
 	service := &corev1.Service{
 		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: serviceName},
 		Spec:       corev1.ServiceSpec{Type: corev1.ServiceTypeExternalName, ExternalName: "localhost"},
 	}
-	if _, err := client.CoreV1().Services(service.Namespace).Create(ctx, service, metav1.CreateOptions{}); err != nil {
+	if _, err := client.CoreV1().Services(service.Namespace).Create(ctx, service, metav1.CreateOptions{}); err != nil && !apierrors.IsAlreadyExists(err) {
 		return err
 	}
 	for _, api := range apis {
-		err := client.Discovery().RESTClient().Post().AbsPath("/apis/apiregistration.k8s.io/v1/apiservices").
-			SetHeader("Content-Type", "application/json").
-			Body(fmt.Appendf(nil, apiService, api.Group, api.Version, service.Namespace, service.Name, port)).Do(ctx).Error()
+		err := client.Discovery().RESTClient().Patch(types.ApplyPatchType).AbsPath("/apis/apiregistration.k8s.io/v1/apiservices", api.Version+"."+api.Group).
+			Param("fieldManager", serviceName).Body(fmt.Appendf(nil, apiService, api.Group, api.Version, service.Namespace, service.Name, port)).Do(ctx).Error()
 		if err != nil {
 			return err
 		}
 	}
+	return nil
+}
+
+func awaitDiscovery(ctx context.Context, client kubernetes.Interface, apis []schema.GroupVersion) error {
 	var last error
 	err := wait.PollUntilContextTimeout(ctx, 100*time.Millisecond, readyTimeout, true, func(context.Context) (bool, error) {
 		last = checkDiscovery(client, apis)

@@ -25,6 +25,7 @@ enforceNodeAllocatable: []
 failCgroupV1: false
 failSwapOn: false
 syncFrequency: 10s
+maxPods: 120
 clusterDomain: cluster.local
 clusterDNS: [%s]
 resolvConf: %q

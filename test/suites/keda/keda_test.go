@@ -9,13 +9,15 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"example.com/platform/autoscale-operator/test/env/adapters"
 )
 
 func TestKEDA(t *testing.T) {
 	t.Parallel()
 	cases := kedaCases()
 	bed := startTestbed(t, cases)
-	bed.startKEDA(t)
+	adapters.StartKEDA(t, bed.Cluster())
 	runCases(t, bed, cases)
 }
 

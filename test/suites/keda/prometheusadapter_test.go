@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"example.com/platform/autoscale-operator/test/env/adapters"
 )
 
 // TestAdapter has a cluster of its own, because only one server can provide the external metrics API.
@@ -15,7 +17,7 @@ func TestAdapter(t *testing.T) {
 	t.Parallel()
 	cases := adapterCases()
 	bed := startTestbed(t, cases)
-	bed.startPrometheusAdapter(t)
+	adapters.StartPrometheusAdapter(t, bed.Cluster(), bed.PrometheusURL, "testdata/adapter.yaml", adapters.External, adapters.Custom)
 	runCases(t, bed, cases)
 }
 

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"net"
 	"net/http/httptest"
-	"os"
 	"runtime"
 	"strconv"
 	"testing"
@@ -20,7 +19,6 @@ import (
 	"k8s.io/client-go/kubernetes"
 
 	"example.com/platform/autoscale-operator/test/env"
-	"example.com/platform/autoscale-operator/test/env/binaries"
 	"example.com/platform/autoscale-operator/test/env/podmodel"
 	"example.com/platform/autoscale-operator/test/env/process"
 	"example.com/platform/autoscale-operator/test/env/promserver"
@@ -84,13 +82,6 @@ func (b *testbed) port(t *testing.T) string {
 }
 
 func loopback(port string) string { return net.JoinHostPort("127.0.0.1", port) }
-
-func tool(t *testing.T, name binaries.Tool) string {
-	t.Helper()
-	tools, err := binaries.Build(t.Context(), os.Stderr, name)
-	require.NoError(t, err)
-	return tools.Path(name)
-}
 
 // start runs a program until the test ends.
 func start(t *testing.T, spec process.Spec) *process.Process {

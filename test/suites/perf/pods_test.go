@@ -112,7 +112,7 @@ func (b *podsBench) doubleUsage(autoscaler, user string) reaction {
 	// Requests are counted over whole intervals, because the operator sends its own all at once.
 	r.took = time.Since(start).Truncate(podsPoll) + podsPoll
 	b.await("the end of the interval", func() bool { return time.Since(start) >= r.took })
-	r.requests = b.metricsAPI.Requests(user)-requestsBefore
+	r.requests = b.metricsAPI.Requests(user) - requestsBefore
 	require.Positive(b, r.requests, "metrics requests of %s", user)
 	b.progress("the " + autoscaler + " has scaled the workloads")
 	return r

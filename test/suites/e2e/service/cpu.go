@@ -14,10 +14,35 @@ func burn(amount time.Duration) error {
 	burning.Lock()
 	defer burning.Unlock()
 	start, err := cpuTime()
-	for now := start; err == nil && now-start < amount; {
-		now, err = cpuTime()
+	if err != nil {
+		return err
 	}
-	return err
+	return burnUntil(start + amount)
+}
+
+// charged is the CPU time that the process is to have used by now. The lock burning guards it.
+var charged time.Duration
+
+// charge is like burn, but what the process has lately used for other things counts toward the amount. Its usage then
+// follows the requests that it serves, whatever probes and rejected requests cost.
+func charge(amount time.Duration) error {
+	const credit = 50 * time.Millisecond
+	burning.Lock()
+	defer burning.Unlock()
+	now, err := cpuTime()
+	if err != nil {
+		return err
+	}
+	charged = max(charged, now-credit) + amount
+	return burnUntil(charged)
+}
+
+func burnUntil(total time.Duration) error {
+	for {
+		if now, err := cpuTime(); err != nil || now >= total {
+			return err
+		}
+	}
 }
 
 func cpuTime() (time.Duration, error) {

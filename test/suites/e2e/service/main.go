@@ -1,5 +1,5 @@
 // Command service is the workload that the e2e tests scale. It accepts orders, counts their items, and
-// becomes ready after a delay.
+// becomes ready after a delay. For the surge benchmark, it also serves a fixed number of requests per second.
 package main
 
 import (
@@ -18,6 +18,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promauto"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
+	"golang.org/x/time/rate"
 )
 
 // maxItems limits one order. It exceeds the backlog of a stalled generator.
@@ -29,6 +30,7 @@ var (
 	})
 	ready      atomic.Bool
 	cpuPerItem = flag.Duration("cpu-per-item", 0, "CPU time that each item costs")
+	capacity   = flag.Int("capacity", 10, "how many calls of /request a replica serves per second")
 )
 
 func main() {
@@ -37,6 +39,10 @@ func main() {
 	flag.Parse()
 	if os.Getenv("CRASH") != "" {
 		panic("this version crashes at start-up, because CRASH is set")
+	}
+	// Counting from when the kubelet saw the pod keeps the start-up equally long while the node starts many at once.
+	if seen, err := time.Parse(time.RFC3339Nano, os.Getenv("POD_SEEN")); err == nil {
+		*readyAfter -= time.Since(seen)
 	}
 	if err := run(*readyAfter, *shutdownDelay); err != nil {
 		fmt.Fprintln(os.Stderr, "service:", err)
@@ -51,6 +57,8 @@ func run(readyAfter, shutdownDelay time.Duration) error {
 	}
 	mux := http.NewServeMux()
 	mux.HandleFunc("POST /order", func(w http.ResponseWriter, r *http.Request) { order(w, r, name) })
+	limiter := rate.NewLimiter(rate.Limit(*capacity), *capacity/2)
+	mux.HandleFunc("POST /request", func(w http.ResponseWriter, _ *http.Request) { request(w, limiter) })
 	mux.HandleFunc("GET /ready", serveReady)
 	mux.Handle("GET /metrics", promhttp.Handler())
 	server := &http.Server{Addr: ":8080", Handler: mux, ReadHeaderTimeout: 5 * time.Second}
@@ -88,6 +96,15 @@ func order(w http.ResponseWriter, r *http.Request, name string) {
 	}
 	items.Add(float64(n))
 	fmt.Fprint(w, name)
+}
+
+// request serves one item, or rejects it if half a second's worth of work is already waiting.
+func request(w http.ResponseWriter, limiter *rate.Limiter) {
+	if !limiter.Allow() {
+		w.WriteHeader(http.StatusServiceUnavailable)
+	} else if err := charge(*cpuPerItem); err != nil {
+		http.Error(w, err.Error(), http.StatusInternalServerError)
+	}
 }
 
 func serveReady(w http.ResponseWriter, _ *http.Request) {
