@@ -65,8 +65,8 @@ config:
     custom: false
     # Whether metrics of type External are allowed (external.metrics.k8s.io).
     external: false
-  # Whether the operator may set the deletion cost of pods, so that a scale-down removes idle pods and
-  # spares busy ones. It grants patch on pods, and an admission policy limits that to two annotations.
+  # Whether the operator may set the deletion cost of pods, so that a scale-down spares the busy
+  # ones. It grants patch on pods, and an admission policy limits that to two annotations.
   markPods: false
   # Kinds other than HPAs that set replica counts. The operator gets permission to watch them,
   # and the guard rejects new ones that target a held workload.

@@ -83,7 +83,7 @@ func (p *Protector) Order(ctx context.Context, s *State, f *count.Facts, pods []
 	return Pods{Set: set, Obstacle: obstacle}
 }
 
-const rolloutObstacle = "during a rollout any pod may be removed, so all must be idle"
+const rolloutObstacle = "during a rollout any pod may be removed, so none may be busy"
 
 // withoutBarePods returns a copy without the pods that merely have the workload's labels, which no scale-down
 // removes. If no pod has a controller, the workload's kind may not set one.
@@ -101,13 +101,13 @@ func (p *Protector) removalOrder(s *State, f *count.Facts, pods []scaling.Pod) (
 	case kind.HasOrdinals():
 		return scaling.OrderByOrdinal, "a StatefulSet removes its highest ordinals first"
 	case !kind.HonorsDeletionCost():
-		return scaling.OrderUnknown, fmt.Sprintf("a %s may remove any pod, so all must be idle", kind.Kind)
+		return scaling.OrderUnknown, fmt.Sprintf("a %s may remove any pod, so none may be busy", kind.Kind)
 	case p.Marker == nil:
-		return scaling.OrderByReadiness, "idle pods cannot be made to go first; ask the platform's administrator to set config.markPods in the chart's values"
+		return scaling.OrderByReadiness, "pods that are not busy cannot be made to go first; ask the platform's administrator to set config.markPods in the chart's values"
 	case f.Now.Before(marks.retryAt):
-		return scaling.OrderByReadiness, "idle pods cannot be made to go first: " + marks.failure
+		return scaling.OrderByReadiness, "pods that are not busy cannot be made to go first: " + marks.failure
 	case slices.ContainsFunc(pods, hasLowestCost):
-		return scaling.OrderByReadiness, "idle pods cannot be made to go first, because another tool has given a pod the lowest possible deletion cost"
+		return scaling.OrderByReadiness, "pods that are not busy cannot be made to go first, because another tool has given a pod the lowest possible deletion cost"
 	}
 	return scaling.OrderByMarks, ""
 }

@@ -124,7 +124,7 @@ func (p *Protector) collectPatches(ctx context.Context, s *State, f *count.Facts
 func (p *Protector) failMarking(s *State, f *count.Facts, why string) {
 	marks := &s.marks
 	if marks.failure == "" {
-		p.warn(f.AutoScaler, events.MarkingFailed, "idle pods cannot be marked to go first: "+why)
+		p.warn(f.AutoScaler, events.MarkingFailed, "pods that are not busy cannot be marked to go first: "+why)
 	}
 	marks.failure, marks.retryAt, marks.rounds = why, f.Now.Add(markBackOff), 0
 }

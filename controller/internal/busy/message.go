@@ -23,7 +23,7 @@ func WaitMessage(decision *scaling.Decision, wait scaling.BusyWait, obstacle str
 		parts[0] += ": " + listPods(d.Pods, podsInCondition)
 	}
 	if d.Unmeasured > 0 {
-		parts = append(parts, fmt.Sprintf("%d of them may be idle but lack a fresh sample", d.Unmeasured))
+		parts = append(parts, fmt.Sprintf("%d of them count as busy only because they lack a fresh sample", d.Unmeasured))
 	}
 	if !wait.OrderBroken.IsZero() {
 		parts = append(parts, "an earlier scale-down removed a busy pod that it should have spared, so no pod may be busy")

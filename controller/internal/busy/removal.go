@@ -108,7 +108,7 @@ func (r *removal) explain() (cause, why string) {
 	case scaling.CauseMaxReplicasLowered:
 		why = "the count had been above maxReplicas for maxBusyWaitSeconds"
 	default:
-		return CauseOrderNotFollowed, "idle pods should have gone instead; the busy ones may have become unready or been evicted, or another tool may have changed a deletion cost"
+		return CauseOrderNotFollowed, "other pods should have gone instead; the busy ones may have become unready or been evicted, or another tool may have changed a deletion cost"
 	}
 	if r.obstacle != "" {
 		why += "; " + r.obstacle
