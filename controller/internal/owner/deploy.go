@@ -89,6 +89,6 @@ func (o *Owner) applyAskedFor(ctx context.Context, b *v1alpha1.ScaleBinding, sin
 		return fmt.Errorf("scaling %s to the count of its last deploy: %w", w.Key().Describe(), err)
 	}
 	o.Events.Eventf(w.Object, nil, corev1.EventTypeNormal, events.DeployApplied, events.ActionScale,
-		"scaled from %d to %d, because the last deploy asked for that and no AutoScaler scales it any more", w.Replicas, replicas)
+		"scaled from %d to %d, because the last deploy that changed it asked for that and no AutoScaler scales it any more", w.Replicas, replicas)
 	return nil
 }

@@ -112,7 +112,7 @@ func reportPause(streams cli.Streams, a *v1alpha1.AutoScaler, fields pauseFields
 		fmt.Fprintln(streams.Err, "warning: the pause no longer ends by itself; to set an end again, repeat the command with --for")
 	}
 	if tool := deployToolOf(a); tool != "" {
-		fmt.Fprintf(streams.Err, "warning: %s deploys this AutoScaler, and a deploy that renames or removes it ends the pause\n", tool)
+		fmt.Fprintf(streams.Err, "warning: %s deploys this AutoScaler, and a deploy that renames, removes or forcibly replaces it ends the pause\n", tool)
 	}
 }
 

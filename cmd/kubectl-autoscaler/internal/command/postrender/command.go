@@ -117,7 +117,7 @@ func read(ctx context.Context, stdin io.Reader, name string) (*manifest.Set, err
 
 func noSuchHPA(hpas []*manifest.Document) error {
 	if len(hpas) == 0 {
-		return errors.New("the input has no HPA; turn on autoscaling in the chart's values")
+		return errors.New("the input has no HPA; turn on autoscaling in the chart's values, or remove --patch and --accept")
 	}
 	var names []string
 	for _, hpa := range hpas {

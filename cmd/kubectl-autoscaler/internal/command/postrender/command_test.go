@@ -94,6 +94,27 @@ func TestOutcome(t *testing.T) {
 	}
 }
 
+func TestCountInManifest(t *testing.T) {
+	const workload = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 1}}"
+	for name, tc := range map[string]struct {
+		workload string
+		isNoted  bool
+	}{
+		"is noted":                          {workload, true},
+		"is noted if it is empty":           {strings.Replace(workload, "replicas: 1", "replicas: null", 1), true},
+		"is not noted if it is left out":    {strings.Replace(workload, "replicas: 1", "", 1), false},
+		"is not noted for another workload": {strings.Replace(workload, "web", "api", 1), false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			out, messages, code := run(t, hpa+"---\n"+tc.workload)
+
+			require.Zero(t, code, messages)
+			assert.Equal(t, "AutoScaler Deployment", kinds(t, out))
+			assert.Equal(t, tc.isNoted, strings.Contains(messages, "Deployment web sets replicas"), messages)
+		})
+	}
+}
+
 func TestPassThrough(t *testing.T) {
 	for name, ends := range map[string]struct{ in, out string }{"LF": {"\n", "\n"}, "CRLF": {"\r\n", "\r\n"}, "CR": {"\r", "\n"}} {
 		t.Run("keeps the text around an HPA with "+name, func(t *testing.T) {

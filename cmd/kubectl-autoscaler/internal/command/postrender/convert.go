@@ -66,7 +66,7 @@ func (r *renderer) convert(ctx context.Context, from *manifest.Document) (*outco
 	case len(open) == 0 && a.Spec.DryRun:
 		return &outcome{autoScaler: a, summary: name + " stays, and its AutoScaler is a dry run."}, nil
 	case len(open) == 0:
-		return &outcome{autoScaler: a, summary: name + " is replaced by an AutoScaler."}, nil
+		return &outcome{autoScaler: a, summary: name + " is replaced by an AutoScaler.", reasons: r.countInManifest(hpa)}, nil
 	case a.Spec.DryRun && !d.Has(convert.Prerequisite): // admission would reject even a dry run that lacks one
 		return &outcome{autoScaler: a, summary: name + " stays, and its AutoScaler is a dry run. It will not be replaced " + untilAccepted, reasons: open}, nil
 	}
@@ -82,6 +82,18 @@ func openPoints(d *convert.Draft) []string {
 		}
 	}
 	return points
+}
+
+// countInManifest returns a note if the chart sets the replica count of the HPA's workload.
+func (r *renderer) countInManifest(hpa input.Object) []string {
+	for _, u := range r.objects {
+		_, hasCount, _ := unstructured.NestedFieldNoCopy(u.Object, "spec", "replicas")
+		if hasCount && u.GetName() == hpa.WorkloadName() && strings.EqualFold(u.GetKind(), hpa.WorkloadKind()) && mayShareNamespace(u, hpa.Unstructured) {
+			return []string{fmt.Sprintf("%s %s sets replicas, so the upgrade that replaces the HPA applies that count until the AutoScaler restores its own. "+
+				"To lose no pods, set the chart's count to the current one for that upgrade.", u.GetKind(), u.GetName())}
+		}
+	}
+	return nil
 }
 
 // rivalOf names another autoscaler of the chart that the HPA's replacement would wait for or overwrite, or returns "".
