@@ -46,8 +46,8 @@ func (d *Decision) combine(p *Policy, o *Observation, m *Memory) {
 	case d.Replicas < d.Recommended:
 		// The highest demand was cut, so its own last rule says why.
 		d.Rule = d.Metrics[highestRaw].Rule
-	case d.Replicas > d.Recommended:
-		// Every demand is lower, so the metric that holds says why.
+	case d.Replicas > min(d.Recommended, p.MaxReplicas):
+		// Every demand is lower, or the maximum is, so the metric that holds says why.
 		d.Rule = d.Metrics[highestLimited].Rule
 	}
 	d.holdInDoubt(p, current)

@@ -170,6 +170,14 @@ func TestFC23_LoweredMaximumConvergesByTheStepsWithoutTheWindow(t *testing.T) {
 	assert.Equal(t, scaling.RuleAtMaxReplicas, l.at(18*poll, valid(4000)).Rule)
 }
 
+func TestFC23_ACountAboveTheMaximumHasARuleEvenIfTheLoadNeedsIt(t *testing.T) {
+	p := perReplica100(scaling.Behavior{Down: []scaling.Step{{Replicas: 1, Period: time.Minute}}})
+	p.MaxReplicas = 4
+	d := zeroLoop(p, 10).at(0, valid(900))
+	assert.EqualValues(t, 9, d.Replicas)
+	assert.Equal(t, scaling.RuleScaleDownStepLimited, d.Rule)
+}
+
 func TestFC23_LoweredMaximumHoldsWhileMetricsFail(t *testing.T) {
 	p := perReplica100(down(replicas(2)))
 	p.MaxReplicas = 5

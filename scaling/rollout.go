@@ -58,7 +58,7 @@ func (m *rolloutMemory) observe(r *Rollout, now time.Time) {
 
 // protectRollout keeps the pods that serve during a rollout:
 //
-//	replicas = max(replicas, min(current, MaxReplicas))
+//	replicas = max(replicas, min(current, max(MaxReplicas, lastServing)))
 //
 // A workload splits a lower count among its revisions, whether or not they work, and wakes from 0 into the
 // newest. After PodStartup without progress, compensate may also raise the count.
@@ -70,7 +70,7 @@ func (d *Decision) protectRollout(p *Policy, o *Observation, m *Memory) {
 	}
 	m.rollout.observe(r, o.Now)
 	decided := d.Replicas
-	if kept := min(o.Current, p.MaxReplicas); kept > d.Replicas {
+	if kept := min(o.Current, max(p.MaxReplicas, r.lastServing(o, m))); kept > d.Replicas {
 		d.Replicas, d.Rule = kept, RuleRolloutInProgress
 	}
 	waited, startup := o.Now.Sub(m.rollout.progressed)-r.MinReady, max(p.PodStartup, shortestStall)
@@ -82,6 +82,16 @@ func (d *Decision) protectRollout(p *Policy, o *Observation, m *Memory) {
 	if d.Replicas != decided {
 		m.Reactive = nil // The next decision must start from the real count.
 	}
+}
+
+// lastServing returns the lowest count at which a pod still serves. A rollout that takes old pods away in advance may
+// take as many from a lower count. The status can still describe the count before a recent write.
+func (r *Rollout) lastServing(o *Observation, m *Memory) int32 {
+	if !r.OldGrows {
+		return 0 // The new pods go first.
+	}
+	replicas := max(r.Replicas, rawDemand(float64(m.start(o.Current, o.Now, statusDelay))))
+	return replicas - max(r.Ready, r.Old, 1) + 1
 }
 
 // compensate raises the count of a stalled rollout, within the steps, until the old revision meets the need:

@@ -41,6 +41,24 @@ func TestRolloutHold(t *testing.T) {
 		l.policy.MaxReplicas = 5
 		assert.EqualValues(t, 5, l.at(0, valid(0)).Replicas)
 	})
+	t.Run("does not follow a lowered maximum to where no pod serves", func(t *testing.T) {
+		l := stuck(perReplica100(scaling.Behavior{}))
+		l.policy.MaxReplicas = 2
+		d := l.at(0, valid(0))
+		assert.EqualValues(t, 4, d.Replicas, "the rollout takes 3 pods away")
+		assert.Equal(t, scaling.RuleRolloutInProgress, d.Rule)
+		l.rollout.Replicas = 4
+		assert.EqualValues(t, 4, l.at(time.Second, valid(0)).Replicas, "the status does not show the write yet")
+		l.rollout.Old, l.rollout.Ready, l.rollout.New = 1, 1, 4
+		assert.EqualValues(t, 4, l.at(2*poll, valid(0)).Replicas, "maxUnavailable is 3")
+		l.rollout.Old, l.rollout.Ready, l.rollout.New = 3, 3, 2
+		assert.EqualValues(t, 2, l.at(3*poll, valid(0)).Replicas, "maxUnavailable is 25 %")
+	})
+	t.Run("follows any maximum where the new pods go first", func(t *testing.T) {
+		l := stuck(perReplica100(scaling.Behavior{}))
+		l.policy.MaxReplicas, l.rollout.OldGrows = 2, false
+		assert.EqualValues(t, 2, l.at(0, valid(0)).Replicas)
+	})
 	t.Run("goes on while the old pods are unready, but does not begin then", func(t *testing.T) {
 		l := stuck(perReplica100(scaling.Behavior{}))
 		l.at(0, valid(0))

@@ -91,7 +91,7 @@ func (a *api) transportFailure(ctx context.Context, err error) *failure {
 func (r *request) noData() *failure {
 	if r.source == v1alpha1.MetricTypeResource {
 		return resourceAPI.failuref(reasonNoData,
-			"no pod in the namespace has metrics; check with kubectl top pods that metrics-server reaches the kubelets. A new pod has none for up to a minute")
+			"no pod in the namespace has metrics; check that the pods run, and with kubectl top pods that metrics-server reaches the kubelets. A new pod has none for up to a minute")
 	}
 	return r.api().failuref(reasonNoData, "there is no value for %s; check the name and the labels, and that the metrics adapter exposes this metric", r.subject())
 }

@@ -1,6 +1,8 @@
 package explain
 
 import (
+	"math"
+	"slices"
 	"time"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
@@ -37,7 +39,7 @@ func project(a *v1alpha1.AutoScaler, profiles []*v1alpha1.MetricProfile, now tim
 	o.Idle = a.Status.Idle || a.Spec.DryRun && trace.Rule != scaling.RuleTargetAtZero
 	o.Starting = trace.Rule == scaling.RulePodsStarting
 	memory := spec.Memory(a, now)
-	memory.HadWork = o.Starting
+	memory.HadWork, memory.Scales = o.Starting, lastStep(a)
 	var moves []Move
 	for t := now; t.Sub(now) <= horizon && len(moves) < maxMoves; t = t.Add(time.Second) {
 		if !schedule.Change.IsZero() && !t.Before(schedule.Change) {
@@ -57,6 +59,16 @@ func project(a *v1alpha1.AutoScaler, profiles []*v1alpha1.MetricProfile, now tim
 		moves = append(moves, Move{In: t.Sub(now), Seconds: int64(t.Sub(now) / time.Second), Replicas: d.Replicas})
 	}
 	return moves, nil
+}
+
+// lastStep returns the write that has used up the steps of a scale-down, if one has. The status does not keep its size,
+// so it is taken to be large enough for any step.
+func lastStep(a *v1alpha1.AutoScaler) []scaling.Scale {
+	isLimited := slices.ContainsFunc(a.Status.LastDecision.Metrics, func(m v1alpha1.MetricTrace) bool { return m.Rule == scaling.RuleScaleDownStepLimited })
+	if at := a.Status.LastScaleDownTime; isLimited && at != nil {
+		return []scaling.Scale{{At: at.Time, Change: -math.MaxInt16}}
+	}
+	return nil
 }
 
 // current returns the count to project from. A dry run uses its shadow count.

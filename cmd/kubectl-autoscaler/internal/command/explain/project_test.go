@@ -58,6 +58,9 @@ func (p *past) look(load float64) {
 	s := &p.autoscaler.Status
 	s.TargetUID, s.TargetReplicas, s.LastDecision = types.UID("d"), new(p.current), trace
 	s.Idle = p.current == 0
+	if down := p.memory.LastDown; !down.IsZero() {
+		s.LastScaleDownTime = &metav1.Time{Time: down}
+	}
 }
 
 // looks goes on for a time.
@@ -104,6 +107,33 @@ func TestWhatIsProjectedHappensByThen(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestAStepThatWasJustTakenDelaysTheNext(t *testing.T) {
+	p := newPast(t, func(a *v1alpha1.AutoScaler) {
+		a.Spec.Behavior.ScaleDownStabilizationSeconds, a.Spec.Behavior.ScaleDownMinIntervalSeconds = new(int32(0)), nil
+		a.Spec.Behavior.ScaleDown = &v1alpha1.ScalingRules{Policies: []v1alpha1.ScalingPolicy{{Type: "Pods", Value: 1, PeriodSeconds: 120}}}
+	})
+	p.current = 10
+	p.looks(400, 30*time.Second)
+	require.EqualValues(t, 9, p.current)
+
+	moves, err := project(p.autoscaler, p.profiles, p.now)
+
+	require.NoError(t, err)
+	assert.Equal(t, []Move{{90 * time.Second, 90, 8}, {210 * time.Second, 210, 7}}, moves[:2])
+}
+
+func TestNoScaleDownIsProjectedDuringARollout(t *testing.T) {
+	p := newPast(t, nil)
+	p.looks(900, 5*time.Minute)
+	p.looks(400, time.Minute)
+	v := &View{isRolling: true}
+
+	v.addProjection(p.autoscaler, p.profiles, "", p.now)
+
+	assert.Empty(t, v.Next)
+	assert.Contains(t, v.NextUnknown, "until the rollout is complete or undone")
 }
 
 func TestNothingIsProjectedWhereNothingWillHappen(t *testing.T) {

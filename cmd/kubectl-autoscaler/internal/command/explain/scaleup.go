@@ -24,6 +24,9 @@ const replacementGap = 15 * time.Minute
 // clockSkew is how far the operator's clock may be ahead of the API server's.
 const clockSkew = time.Second
 
+// reasonRestarted is the reason of a pod that runs between two crashes.
+const reasonRestarted = "a container has restarted"
+
 // StageName names a part of the time from a write to a Ready pod.
 type StageName string
 
@@ -156,7 +159,7 @@ func timelineOf(p *corev1.Pod) (t timeline, known bool) {
 		return t, !restarted
 	case restarted:
 		t.ends = append(t.ends, conditionOf(p, corev1.PodInitialized).LastTransitionTime.Time)
-		t.reason = cmp.Or(waitingReason(p), "a container has restarted")
+		t.reason = cmp.Or(waitingReason(p), reasonRestarted)
 	case hasStarted:
 		t.ends, t.reason = append(t.ends, started), ready.Message
 	default:

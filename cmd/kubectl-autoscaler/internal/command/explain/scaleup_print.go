@@ -3,6 +3,7 @@ package explain
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"text/tabwriter"
 	"time"
@@ -15,6 +16,9 @@ import (
 
 // quickStageSeconds is the time in which a stage needs no cure.
 const quickStageSeconds = 10
+
+// failures are the ends of the reasons for which a pod does not start by itself.
+var failures = []string{"BackOff", "ErrImagePull", "InvalidImageName", "Error", reasonRestarted}
 
 // stageTexts describe each stage, and what shortens it.
 var stageTexts = map[StageName]struct{ ends, cure string }{
@@ -60,6 +64,9 @@ func (s *Stage) cure() string {
 	if s.Gated {
 		return "A scheduling gate holds pods back, so more nodes alone would not help. Check the controller that is meant\n" +
 			"to remove it; the pods' spec.schedulingGates names it."
+	}
+	if slices.ContainsFunc(failures, func(reason string) bool { return strings.HasSuffix(s.Reason, reason) }) {
+		return "These pods are failing, not slow. Check their events and logs. If they are of a new version, fix or undo the rollout."
 	}
 	return stageTexts[s.Name].cure
 }

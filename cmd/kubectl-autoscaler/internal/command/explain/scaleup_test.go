@@ -132,11 +132,11 @@ The last scale-up, from 1 to 4, 60m ago: 3 new pods Ready after 2m10s
 		},
 		"names an image that cannot be pulled": {
 			podsReader{replicas: 4, pods: []corev1.Pod{quick, podAt(0, 0), podAt(0, 0)}},
-			[]string{"2 pods: container app: ImagePullBackOff", "smaller image"},
+			[]string{"2 pods: container app: ImagePullBackOff", "fix or undo the rollout"},
 		},
 		"blames the application for a crash loop, and not the time until its last start": {
 			podsReader{replicas: 4, pods: []corev1.Pod{quick, quick, restarted(podAt(0, 0, 3590))}},
-			[]string{"1 pod: a container has restarted", "Check its logs"},
+			[]string{"1 pod: a container has restarted", "fix or undo the rollout"},
 		},
 		"names the quota that keeps pods from being created": {
 			podsReader{replicas: 4, failure: "exceeded quota", pods: []corev1.Pod{quick}},

@@ -63,6 +63,9 @@ type View struct {
 	// ReadErrors has the error for each part that could not be read: workload, pods, binding and guard. A Deployment's
 	// error is also under deployment.
 	ReadErrors map[string]string `json:"readErrors,omitempty"`
+
+	// isRolling is set while a rollout waits for its new pods.
+	isRolling bool
 }
 
 func (v *View) recordError(part string, err error) {
@@ -123,6 +126,7 @@ func (g *gatherer) view(ctx context.Context, namespace, name string, now time.Ti
 		Busy: a.Status.Busy, LastWrite: lastWrite(a), Next: []Move{}, BlockedReason: blockedReason(a),
 	}
 	w := g.addWorkload(ctx, v, target)
+	v.isRolling = w != nil && w.Ready > 0 && w.Rollout() != nil
 	g.addScaleUp(ctx, v, a, w, now)
 	g.addBinding(ctx, v, a)
 	profiles, unreadable := g.profiles(ctx, a)
@@ -245,8 +249,8 @@ func (v *View) addProjection(a *v1alpha1.AutoScaler, profiles []*v1alpha1.Metric
 		v.NextUnknown = "the scale-down waits for the pods with the lowest ordinals to become Ready"
 		return
 	}
-	if rule := a.Status.LastDecision.Rule; rule == scaling.RuleRolloutInProgress || rule == scaling.RuleRolloutCompensated {
-		v.NextUnknown = "a scale-down waits until the rollout is complete or undone"
+	if rule := a.Status.LastDecision.Rule; v.isRolling || rule == scaling.RuleRolloutInProgress || rule == scaling.RuleRolloutCompensated {
+		v.NextUnknown = "a scale-down waits until the rollout is complete or undone; if that stalls with too few pods, the count may be raised"
 		return
 	}
 	moves, err := project(a, profiles, now)
