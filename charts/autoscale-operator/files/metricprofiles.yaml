@@ -187,6 +187,7 @@ memory-bytes:
     )
   freshness: *memoryFreshness
 
+# A counter of completed requests cannot exceed what the pods serve; see docs/tasks/surges.md.
 # A container that is scraped twice, through two Services or by two Prometheus replicas, counts once.
 http-requests:
   semantics: Total

@@ -2,6 +2,7 @@ package busy
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -15,23 +16,45 @@ import (
 // These are how many pods a message names.
 const podsInCondition, podsInEvent = 3, 10
 
-// WaitMessage says for which pods the scale-down waits, and until when.
-func WaitMessage(decision *scaling.Decision, wait scaling.BusyWait, obstacle string) string {
-	d := decision.Busy
-	parts := []string{fmt.Sprintf("the scale-down waits for busy pods, until %s at the latest", d.Deadline.UTC().Format(time.RFC3339))}
+// WaitMessage says for which pods the scale-down waits, and until when. A pause has no deadline.
+func WaitMessage(d *scaling.BusyDecision, wait scaling.BusyWait, pods Pods, paused bool) string {
+	text := "the scale-down waits"
 	if len(d.Pods) > 0 {
-		parts[0] += ": " + listPods(d.Pods, podsInCondition)
+		text += " for busy pods"
 	}
+	if !paused {
+		text += fmt.Sprintf(", until %s at the latest", d.Deadline.UTC().Format(time.RFC3339))
+	}
+	if len(d.Pods) > 0 {
+		text += ": " + listPods(d.Pods, podsInCondition)
+	}
+	parts := []string{text}
 	if d.Unmeasured > 0 {
-		parts = append(parts, fmt.Sprintf("%d of them count as busy only because they lack a fresh sample", d.Unmeasured))
+		parts = append(parts, fmt.Sprintf("%d of them for lack of a fresh sample", d.Unmeasured))
+	}
+	if name := firstUnready(d.Pods, pods.Set); name != "" {
+		parts = append(parts, name+" is not Ready, so Kubernetes would remove it before any pod that is")
 	}
 	if !wait.OrderBroken.IsZero() {
 		parts = append(parts, "an earlier scale-down removed a busy pod that it should have spared, so no pod may be busy")
 	}
-	if obstacle != "" {
-		parts = append(parts, obstacle)
+	if pods.Obstacle != "" {
+		parts = append(parts, pods.Obstacle)
 	}
 	return strings.Join(parts, "; ")
+}
+
+// firstUnready returns one of the named pods that blocks all Ready ones of a ReplicaSet, or "".
+func firstUnready(names []string, set *scaling.PodSet) string {
+	if set.Order != scaling.OrderByMarks && set.Order != scaling.OrderByReadiness {
+		return ""
+	}
+	for _, name := range names {
+		if slices.ContainsFunc(set.Pods, func(p scaling.Pod) bool { return p.Name == name && !p.Ready }) {
+			return name
+		}
+	}
+	return ""
 }
 
 func listPods(names []string, limit int) string {

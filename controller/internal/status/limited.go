@@ -30,7 +30,7 @@ func (o *Outcome) limitingRule() metav1.Condition {
 	case o.Decision.Rule == "":
 		return condition.False(v1alpha1.ReasonNotLimited, "the replica count follows the recommendation")
 	case o.Decision.Rule == scaling.RuleWaitingForBusyPods:
-		return condition.True(o.Decision.Rule, busy.WaitMessage(&o.Decision, o.Memory.BusyWait, o.Busy.Obstacle))
+		return condition.True(o.Decision.Rule, busy.WaitMessage(o.Decision.Busy, o.Memory.BusyWait, o.Busy, o.Paused()))
 	case o.Decision.Rule == scaling.RuleAtMaxReplicas && o.Policy.MaxReplicas == o.Limits.MaxReplicas:
 		return condition.True(o.Decision.Rule, fmt.Sprintf("the demand is above the platform's limit of %d replicas; "+
 			"ask its administrator to raise limits.maxReplicas in the operator's configuration", o.Limits.MaxReplicas))
@@ -62,7 +62,7 @@ var ruleMessages = map[string]string{
 	scaling.RuleAtMinActiveReplicas:      "the workload is awake, and the demand is below scaleToZero.minActiveReplicas, which is 1 by default",
 	scaling.RuleActivityUnknown:          "a metric that can wake the workload is not valid, so the workload is woken or kept awake",
 	scaling.RulePodsStarting:             "no metric is active, but no pod is Ready yet; scaleToZero.cooldownSeconds begins when one is, or after 15 minutes",
-	scaling.RulePodsBusy:                 "no metric is active, but by a per-pod metric a pod is busy, or the pods need or may need more than scaleToZero.minActiveReplicas, so the workload stays awake",
+	scaling.RulePodsBusy:                 "no metric is active, but the workload stays awake, because a pod is busy or the work in the pods may need more than scaleToZero.minActiveReplicas",
 	scaling.RuleRolloutInProgress:        "a rollout's new pods are missing or not Ready, so a scale-down could remove those that serve; it waits until the rollout is complete or undone",
 	scaling.RuleRolloutCompensated:       "a rollout is stalled, so the replica count is raised until the pods of the old revision meet the demand",
 	scaling.RuleLowOrdinalsNotReady:      "a scale-down would remove Ready pods that are needed, because pods with lower ordinals are not Ready; see kubectl get pods",

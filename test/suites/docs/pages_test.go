@@ -24,7 +24,7 @@ import (
 // pages are those whose fenced blocks this package, test/suites/operator and test/suites/upgrade check.
 var pages = []string{
 	"autoscaler", "busy-pods", "ci-dry-run", "disaster-recovery", "gitops", "handover-hpa", "handover-keda", "helm-charts", "install",
-	"manual-takeover", "rbac", "rollout", "security", "troubleshooting", "tutorial", "upgrade",
+	"manual-takeover", "rbac", "rollout", "security", "surges", "troubleshooting", "tutorial", "upgrade",
 }
 
 func page(name string) string { return script.Page(root, name) }

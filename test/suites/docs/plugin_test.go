@@ -54,6 +54,11 @@ func TestInstallPlugin(t *testing.T) {
 	})
 }
 
+// The surge benchmark runs this recipe under load.
+func TestSurgeRecipeIsValid(t *testing.T) {
+	require.NoError(t, script.NewReader(t, os.DevNull).Follow(t.Context(), page("surges")))
+}
+
 func TestAnnotatedAutoScalerIsValid(t *testing.T) {
 	require.NoError(t, script.NewReader(t, os.DevNull).Follow(t.Context(), page("autoscaler")))
 }

@@ -37,12 +37,15 @@ func (v *View) printBusy(w io.Writer, now time.Time, c cli.Color) {
 		left := duration.HumanDuration(max(0, b.Deadline.Sub(now)))
 		fmt.Fprintf(w, "            %s until %s at the latest (%s from now)\n", c.Yellow("the scale-down waits"), b.Deadline.UTC().Format(time.RFC3339), left)
 	}
+	if b.ExpiredDownTo != nil {
+		fmt.Fprintf(w, "            %s, so busy pods are removed too, down to %d\n", c.Yellow("the wait is over"), *b.ExpiredDownTo)
+	}
 }
 
 // dependsOnBusyPods reports whether a projection would have to know when pods finish their work.
 func (v *View) dependsOnBusyPods(moves []Move) bool {
 	goesDown := len(moves) > 0 && moves[0].Replicas < v.startReplicas()
-	return v.Busy != nil && (v.Busy.Deadline != nil || v.Busy.Count > 0 && goesDown)
+	return v.Busy != nil && (v.Busy.Deadline != nil || v.Busy.Count > 0 && goesDown && v.Busy.ExpiredDownTo == nil)
 }
 
 func (v *View) isBusyOnly(metric string) bool {

@@ -41,6 +41,11 @@ func TestBusyPods(t *testing.T) {
 		assert.Regexp(t, `jobs +Valid +- +-`, out)
 		assert.Contains(t, out, "Next        unknown: the scale-down depends on when the busy pods finish; it waits until 2026-03-02T13:30:00Z at the latest\n")
 	})
+	t.Run("no longer delay the projection when the wait is over", func(t *testing.T) {
+		out := explained(&v1alpha1.BusyStatus{Count: 5, ExpiredDownTo: new(int32(2))})
+		assert.Contains(t, out, "the wait is over, so busy pods are removed too, down to 2\n")
+		assert.Contains(t, out, "Next        down to 2")
+	})
 	t.Run("have the age of their decision even if there are none", func(t *testing.T) {
 		assert.Contains(t, explained(&v1alpha1.BusyStatus{}), "Busy        0 pods, as of 4m ago\n")
 	})
