@@ -3,6 +3,7 @@
 package adapters
 
 import (
+	"context"
 	"crypto/ecdsa"
 	"crypto/elliptic"
 	"crypto/rand"
@@ -13,6 +14,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"strconv"
 	"testing"
 	"time"
 
@@ -35,8 +37,23 @@ var (
 	Custom   = schema.GroupVersion{Group: "custom.metrics.k8s.io", Version: "v1beta2"}
 )
 
+// Host is a cluster, and the way in which its API server reaches a local process.
+type Host struct {
+	*cluster.Cluster
+	// Address is where such a process has to listen, and Register makes the API server forward APIs to its port.
+	Address  string
+	Register func(ctx context.Context, port int, apis ...schema.GroupVersion) error
+}
+
+// OnLoopback returns the Host of a cluster without a real node.
+func OnLoopback(c *cluster.Cluster) Host {
+	return Host{c, "127.0.0.1", func(ctx context.Context, port int, apis ...schema.GroupVersion) error {
+		return metricsapi.Register(ctx, c.Config(), port, apis...)
+	}}
+}
+
 // StartKEDA runs KEDA's operator, and its metrics server for the External API.
-func StartKEDA(t *testing.T, c *cluster.Cluster) {
+func StartKEDA(t *testing.T, c Host) {
 	t.Helper()
 	source, err := binaries.SourceDir(t.Context(), binaries.KEDAOperator)
 	require.NoError(t, err)
@@ -60,7 +77,7 @@ func StartKEDA(t *testing.T, c *cluster.Cluster) {
 }
 
 // StartPrometheusAdapter runs prometheus-adapter with the rules in a file, for the given APIs.
-func StartPrometheusAdapter(t *testing.T, c *cluster.Cluster, prometheusURL, rules string, apis ...schema.GroupVersion) {
+func StartPrometheusAdapter(t *testing.T, c Host, prometheusURL, rules string, apis ...schema.GroupVersion) {
 	t.Helper()
 	rules, err := filepath.Abs(rules)
 	require.NoError(t, err)
@@ -71,16 +88,16 @@ func StartPrometheusAdapter(t *testing.T, c *cluster.Cluster, prometheusURL, rul
 }
 
 // serve runs an extension API server, and lets it take over APIs from whatever has served them.
-func serve(t *testing.T, c *cluster.Cluster, tool binaries.Tool, spec process.Spec, apis ...schema.GroupVersion) {
+func serve(t *testing.T, c Host, tool binaries.Tool, spec process.Spec, apis ...schema.GroupVersion) {
 	t.Helper()
 	secure := port(t, c)
-	spec.Args = append(spec.Args, "--bind-address=127.0.0.1", fmt.Sprint("--secure-port=", secure), "--lister-kubeconfig="+c.Kubeconfig(),
+	spec.Args = append(spec.Args, "--bind-address="+c.Address, fmt.Sprint("--secure-port=", secure), "--lister-kubeconfig="+c.Kubeconfig(),
 		"--authentication-kubeconfig="+c.Kubeconfig(), "--authorization-kubeconfig="+c.Kubeconfig())
 	selfSigned, err := rest.HTTPClientFor(&rest.Config{TLSClientConfig: rest.TLSClientConfig{Insecure: true}})
 	require.NoError(t, err)
-	spec.Ready = process.HTTPProbe(selfSigned, "https://"+loopback(secure)+"/readyz")
+	spec.Ready = process.HTTPProbe(selfSigned, "https://"+net.JoinHostPort(c.Address, strconv.Itoa(secure))+"/readyz")
 	start(t, tool, spec)
-	require.NoError(t, metricsapi.Register(t.Context(), c.Config(), secure, apis...))
+	require.NoError(t, c.Register(t.Context(), secure, apis...))
 }
 
 // start runs a program until the test ends, and fails the test if it ends sooner.
@@ -97,7 +114,7 @@ func start(t *testing.T, tool binaries.Tool, spec process.Spec) {
 	})
 }
 
-func port(t *testing.T, c *cluster.Cluster) int {
+func port(t *testing.T, c Host) int {
 	t.Helper()
 	reserved, err := c.ReservePort()
 	require.NoError(t, err)

@@ -27,6 +27,8 @@ type contender struct {
 	name, id string
 	// manifest is in manifests/surge. Without one, it is the recipe in the manual.
 	manifest string
+	// hpa formats the name of its HPA, if it has one.
+	hpa string
 	// job is the scrape job of its counter. Without one, it scales on CPU.
 	job               string
 	countsCompletions bool
@@ -34,11 +36,11 @@ type contender struct {
 
 var (
 	recipe      = &contender{name: "AutoScaler, the recipe", id: "recipe", job: "fast"}
-	tunedKEDA   = &contender{name: "KEDA, tuned", id: "keda-tuned", manifest: "keda-tuned.yaml", job: "fast"}
-	tunedHPA    = &contender{name: "HPA, tuned", id: "hpa-tuned", manifest: "hpa-tuned.yaml", job: "fast"}
+	tunedKEDA   = &contender{name: "KEDA, tuned", id: "keda-tuned", manifest: "keda-tuned.yaml", hpa: "keda-hpa-%s", job: "fast"}
+	tunedHPA    = &contender{name: "HPA, tuned", id: "hpa-tuned", manifest: "hpa-tuned.yaml", hpa: "%s", job: "fast"}
 	operatorCPU = &contender{name: "AutoScaler, default", id: "operator", manifest: "operator.yaml"}
-	defaultKEDA = &contender{name: "KEDA, default", id: "keda", manifest: "keda.yaml", job: "usual"}
-	defaultHPA  = &contender{name: "HPA, default", id: "hpa", manifest: "hpa.yaml"}
+	defaultKEDA = &contender{name: "KEDA, default", id: "keda", manifest: "keda.yaml", hpa: "keda-hpa-%s", job: "usual"}
+	defaultHPA  = &contender{name: "HPA, default", id: "hpa", manifest: "hpa.yaml", hpa: "%s"}
 	completions = &contender{name: "the recipe on completed requests", id: "completions", job: "fast", countsCompletions: true}
 
 	contenders = []*contender{recipe, tunedKEDA, tunedHPA, operatorCPU, defaultKEDA, defaultHPA, completions}

@@ -17,9 +17,11 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/test/env/adapters"
 	"example.com/platform/autoscale-operator/test/env/binaries"
 )
@@ -116,8 +118,9 @@ func startSurgeBench(t *testing.T, rounds []*round) *surgeBench {
 	b.scrapeGateway()
 	b.mustUpgrade(b.chart(), release, systemNamespace, "--set=certificates.mode=generated")
 	b.applyDraft(strings.ReplaceAll(b.fromPage("MetricProfile"), "production", shop))
-	adapters.StartKEDA(t, b.node.Cluster())
-	adapters.StartPrometheusAdapter(t, b.node.Cluster(), b.prometheusURL, "manifests/surge/adapter.yaml", adapters.Custom)
+	host := adapters.Host{Cluster: b.node.Cluster(), Address: b.node.Address().String(), Register: b.node.Register}
+	adapters.StartKEDA(t, host)
+	adapters.StartPrometheusAdapter(t, host, b.prometheusURL, "manifests/surge/adapter.yaml", adapters.Custom)
 	return b
 }
 
@@ -161,6 +164,30 @@ func (b *surgeBench) begin(r *round) {
 	b.awaitPhase(r.phase)
 	b.applyDraft(strings.Join(autoscalers, "\n---\n"))
 	r.start.Store(new(time.Now().Add(refreshPeriod + r.phase)))
+	for _, t := range r.twins {
+		b.awaitWorking(t)
+	}
+}
+
+// awaitWorking fails unless a twin's autoscaler has read its metric, since one that cannot would lose every comparison.
+func (b *surgeBench) awaitWorking(t *twin) {
+	b.Helper()
+	if t.hpa == "" {
+		b.waitForCondition(shop, t.service, v1alpha1.ConditionMetricsAvailable, v1alpha1.ReasonSamplesValid)
+		return
+	}
+	b.eventually("the HPA of "+t.service+" to read its metric", timeout, func(ctx context.Context) error {
+		var hpa autoscalingv2.HorizontalPodAutoscaler
+		if err := b.client.Get(ctx, client.ObjectKey{Namespace: shop, Name: fmt.Sprintf(t.hpa, t.service)}, &hpa); err != nil {
+			return err
+		}
+		for _, c := range hpa.Status.Conditions {
+			if c.Type == autoscalingv2.ScalingActive && c.Status == corev1.ConditionTrue {
+				return nil
+			}
+		}
+		return fmt.Errorf("its conditions are %+v", hpa.Status.Conditions)
+	})
 }
 
 // finish records what became of a round's requests, and removes its twins.

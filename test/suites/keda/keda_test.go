@@ -17,7 +17,7 @@ func TestKEDA(t *testing.T) {
 	t.Parallel()
 	cases := kedaCases()
 	bed := startTestbed(t, cases)
-	adapters.StartKEDA(t, bed.Cluster())
+	adapters.StartKEDA(t, adapters.OnLoopback(bed.Cluster()))
 	runCases(t, bed, cases)
 }
 

@@ -17,7 +17,7 @@ func TestAdapter(t *testing.T) {
 	t.Parallel()
 	cases := adapterCases()
 	bed := startTestbed(t, cases)
-	adapters.StartPrometheusAdapter(t, bed.Cluster(), bed.PrometheusURL, "testdata/adapter.yaml", adapters.External, adapters.Custom)
+	adapters.StartPrometheusAdapter(t, adapters.OnLoopback(bed.Cluster()), bed.PrometheusURL, "testdata/adapter.yaml", adapters.External, adapters.Custom)
 	runCases(t, bed, cases)
 }
 
