@@ -35,6 +35,9 @@ oldObject.metadata.?managedFields.orValue([]).exists(m, m.manager == request.opt
 
   asks     the request asks for another count. One that left the manifest has no owner, or is missing from
            what kubectl has applied.
+           Flux's dry run has the count of the manifest even if Flux ignores that, and a new record is drift to it. So
+           there, only a higher count begins a record, since only that would be applied, and not if Flux has
+           already applied the current count.
   time     CEL has no clock, but the API server has just dated the entry of managedFields that owns the count.
   repeats  the stored record stays. Otherwise a controller that insists on its count would be woken by its own
            update for ever, and Flux's dry run would find a change at every reconcile.
@@ -45,7 +48,10 @@ oldObject.metadata.?managedFields.orValue([]).exists(m, m.manager == request.opt
   expression: >-
     {{ .new }} != {{ .old }} && {{ .new }} >= 0 && object.metadata.?managedFields.orValue([]).exists(m, {{ .owns }}) &&
     (!{{ include "autoscale-operator.guard.lastApplied" "oldObject" }}.orValue("").contains({{ .field }}) ||
-    {{ include "autoscale-operator.guard.lastApplied" "object" }}.orValue({{ .field }}).contains({{ .field }}))
+    {{ include "autoscale-operator.guard.lastApplied" "object" }}.orValue({{ .field }}).contains({{ .field }})) &&
+    ({{ $stored }}.hasValue() || !request.?dryRun.orValue(false) ||
+    !(request.options.?fieldManager.orValue("") in ["kustomize-controller", "helm-controller"]) || {{ .new }} > {{ .old }} &&
+    !oldObject.metadata.?managedFields.orValue([]).exists(m, m.manager == request.options.fieldManager && {{ .owns }}))
 - name: time
   expression: >-
     string(object.metadata.managedFields.filter(m, {{ .owns }})[0].?time.orValue("1970-01-01T00:00:00Z"))

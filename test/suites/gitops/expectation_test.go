@@ -102,6 +102,9 @@ func (c cell) expectFixed(count int32) expectation {
 	case c.state == waiting, c.tool.prunesFirst:
 		// The count arrives either while an AutoScaler holds the workload, or while none does.
 		return endsAt(count, before)
+	case c.preserves && c.tool.dryRunsFirst && (count > 0 || c.stateIs(paused, waking)):
+		// The guard keeps the count in the dry run, so the tool sends nothing until its next interval.
+		return endsAt(before)
 	case c.state == paused:
 		return endsAt(before).with(warningAtDeploy)
 	case count == 0 && c.state == waking:

@@ -36,6 +36,14 @@ func testRecipes(bed *testbed) {
 		replicasStayInGit(map[string]any{"example.com/autoscaled": "true"}))
 	bed.run("recipe/Argo CD shows a missing MetricProfile as Degraded", argoCD, degradedWithoutProfile)
 	bed.run("recipe/Flux ignores replicas", tool{start: startFlux(ignoreReplicas)}, replicasStayInGit(nil))
+	bed.run("recipe/Flux ignores a count that is higher than the current one", tool{start: startFlux(ignoreReplicas)}, func(s *service) {
+		s.begin(scaling, autoscaled().withReplicas(lower))
+		s.deploy(autoscaled().withReplicas(higher))
+		assert.Empty(s, s.heal())
+		s.deploy(autoscaled().withReplicas(higher).withNewImage())
+		s.assertSteady(demanded)
+		assert.Empty(s, s.heal())
+	})
 	bed.run("recipe/Flux removes replicas with a patch", tool{start: startPatchingFlux}, func(s *service) {
 		replicasStayInGit(nil)(s)
 		assert.ErrorContains(s, s.tryDeploy(autoscaled()), "replicas", "the manual says that the patch fails without the field")

@@ -16,6 +16,8 @@ type tool struct {
 	heals bool
 	// prunesFirst is true if it can delete old objects before it applies the new ones.
 	prunesFirst bool
+	// dryRunsFirst is true if it applies only the objects that a server-side dry run would change.
+	dryRunsFirst bool
 	// ignoresReplicas is true if replicas stays in the manifest, and the tool ignores it while the service is autoscaled.
 	ignoresReplicas bool
 }
@@ -32,7 +34,7 @@ type deployer interface {
 var (
 	helm3    = tool{name: "Helm3", start: startHelm(binaries.Helm3)}
 	helm4    = tool{name: "Helm4", start: startHelm(binaries.Helm4)}
-	fluxTool = tool{name: "Flux", start: startFlux(), heals: true}
+	fluxTool = tool{name: "Flux", start: startFlux(), heals: true, dryRunsFirst: true}
 	// argoCD has the default settings, and so applies client-side.
 	argoCD = tool{name: "ArgoCD", start: startArgoCD(argoSettings{}), heals: true, prunesFirst: true}
 	// argoCDIgnoring is the manual's Application, with server-side apply.

@@ -926,6 +926,12 @@ spec:
       !has(m.subresource) && "f:replicas" in m.?fieldsV1[?"f:spec"].orValue({})) &&
       (!oldObject.metadata.?annotations[?"kubectl.kubernetes.io/last-applied-configuration"].orValue("").contains("\"replicas\":")
       || object.metadata.?annotations[?"kubectl.kubernetes.io/last-applied-configuration"].orValue("\"replicas\":").contains("\"replicas\":"))
+      && (oldObject.metadata.?annotations[?"autoscale.example.com/suppressed-update"].hasValue()
+      || !request.?dryRun.orValue(false) || !(request.options.?fieldManager.orValue("")
+      in ["kustomize-controller", "helm-controller"]) || object.?spec.?replicas.orValue(1)
+      > oldObject.?spec.?replicas.orValue(1) && !oldObject.metadata.?managedFields.orValue([]).exists(m,
+      m.manager == request.options.fieldManager && !has(m.subresource) && "f:replicas"
+      in m.?fieldsV1[?"f:spec"].orValue({})))
     name: asks
   - expression: string(object.metadata.managedFields.filter(m, !has(m.subresource)
       && "f:replicas" in m.?fieldsV1[?"f:spec"].orValue({}))[0].?time.orValue("1970-01-01T00:00:00Z"))
