@@ -109,6 +109,8 @@ notes() {
 		echo "release: CHANGELOG.md has nothing about $version, and nothing is unreleased" >&2
 		return 1
 	fi
+	# The notes are shown outside the repository, where relative links lead nowhere.
+	text=$(sed -E "s|\]\(([^)#:][^):]*)\)|]($homepage/blob/$version/\1)|g" <<<"$text")
 	printf '# %s %s\n%s\n\nMade from commit %s. `sha256sum --check SHA256SUMS` checks the files.\n' \
 		$name "$version" "$text" "$revision" >"$1/RELEASE_NOTES.md"
 }

@@ -18,11 +18,13 @@ jobs:
         run: echo "set the repository variable REGISTRY; see docs/development/release.md" && exit 1
       - uses: actions/checkout@v5
         with:
+          fetch-depth: 0 # tests build the released commits
           persist-credentials: false
       - uses: actions/setup-go@v6
         with:
           go-version-file: go.mod
           cache: false # a release uses nothing that another run has built
+      - run: make test
       - run: make release-dry-run
       - uses: docker/login-action@v3
         with:
