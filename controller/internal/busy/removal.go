@@ -76,7 +76,8 @@ func (p *Protector) ReportRemoved(s *State, f *count.Facts, pods Pods) (orderBro
 	for i := range set.Pods {
 		remains[set.Pods[i].Name] = true
 	}
-	removed := slices.DeleteFunc(slices.Clone(last.busy), func(name string) bool { return remains[name] })
+	// A pod whose ordinal stays has gone for another reason, such as a rollout.
+	removed := slices.DeleteFunc(slices.Clone(last.busy), func(name string) bool { return remains[name] || slices.Contains(set.Ordinals, name) })
 	last.busy = slices.DeleteFunc(last.busy, func(name string) bool { return !remains[name] })
 	if last.isComplete(f, set) {
 		s.removal = nil
@@ -94,8 +95,11 @@ func (p *Protector) ReportRemoved(s *State, f *count.Facts, pods Pods) (orderBro
 }
 
 func (r *removal) isComplete(f *count.Facts, set *scaling.PodSet) bool {
-	if r.split {
+	switch {
+	case r.split:
 		return f.Now.Sub(r.At) >= splitTime
+	case set.Order == scaling.OrderByOrdinal:
+		return !slices.ContainsFunc(set.Pods, func(p scaling.Pod) bool { return !slices.Contains(set.Ordinals, p.Name) })
 	}
 	return len(set.Pods) <= int(f.Target.Replicas)
 }

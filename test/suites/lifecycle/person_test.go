@@ -138,7 +138,11 @@ func (p *person) mayInherit() (byDeploy bool) {
 	p.record(func(h *history) {
 		byDeploy = slices.ContainsFunc(h.steps, func(s step) bool { return s.deploys && s.before < version && version <= s.after })
 	})
-	return byDeploy && slices.ContainsFunc(p.revisions, func(r revision) bool { return r.scaler == hpa })
+	return byDeploy && p.hadHPA()
+}
+
+func (p *person) hadHPA() bool {
+	return slices.ContainsFunc(p.revisions, func(r revision) bool { return r.scaler == hpa })
 }
 
 // adoptsZero reports whether an AutoScaler with this minimum is told to wake a 0 that it finds.
@@ -283,6 +287,8 @@ func (p *person) zeroOfDeploy(s *step, v *view, next revision, changesScaler boo
 		return entrusted
 	case changesScaler || next.replicas != 0:
 		return ambiguous
+	case v.scaler == autoScaler && !v.holds() && p.hadHPA():
+		return ambiguous // The takeover is still to come, and restores a count that a deploy has lowered.
 	case !ignored || next.scaler != autoScaler:
 		return stopped
 	case v.holds() && !v.paused() && v.binding.Spec.Guard == v1alpha1.GuardClosed:
