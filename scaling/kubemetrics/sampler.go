@@ -57,7 +57,8 @@ func NewSampler(config *rest.Config, mapper meta.RESTMapper, opts SamplerOptions
 		Plan: plan,
 		Fetch: func(ctx context.Context, r *request, _ func(string) bool) (*response, sampler.Outcome) {
 			resp := c.fetch(ctx, r)
-			return resp, resp.outcome()
+			outcome := resp.outcome()
+			return resp, outcome
 		},
 		Evaluate: func(q *Query, r *response) (scaling.Sample, bool) { return q.evaluate(r), true },
 		Overdue:  overdue,

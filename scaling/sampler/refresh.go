@@ -47,7 +47,8 @@ func (r *refresh) observe(j *job, outcome Outcome, isNewer bool) (probes bool) {
 	case r.steady:
 		r.phase, r.scout = now.Add(refreshMargin), nil
 	default:
-		if r.changes++; r.changes == maxChanges {
+		r.changes++
+		if r.changes == maxChanges {
 			r.scout = nil
 		}
 	}

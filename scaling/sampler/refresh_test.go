@@ -20,10 +20,10 @@ type ticker struct {
 }
 
 // last returns the time of the latest refresh.
-func (k ticker) last(now time.Time) time.Time {
-	for n := now.Sub(k.origin) / k.period; ; n-- {
-		late := time.Duration(rand.New(rand.NewPCG(uint64(n), 1)).Float64() * float64(k.jitter))
-		if at := k.origin.Add(n*k.period + late); !at.After(now) {
+func (k *ticker) last(now time.Time) time.Time {
+	for since := now.Sub(k.origin).Truncate(k.period); ; since -= k.period {
+		late := time.Duration(rand.New(rand.NewPCG(uint64(since.Seconds()), 1)).Float64() * float64(k.jitter))
+		if at := k.origin.Add(since + late); !at.After(now) {
 			return at
 		}
 	}
@@ -81,7 +81,7 @@ func TestRefresh(t *testing.T) {
 		for offset := time.Duration(0); offset < period; offset += period / 7 {
 			t.Run(fmt.Sprintf("is followed at a period of %s and an offset of %s", period, offset.Round(time.Second)), func(t *testing.T) {
 				synctest.Test(t, func(t *testing.T) {
-					f := follow(t, ticker{origin: time.Now().Add(-time.Hour + offset), period: period}.last)
+					f := follow(t, (&ticker{origin: time.Now().Add(-time.Hour + offset), period: period}).last)
 					pass(period + 2*interval)
 					delays, requests := f.observe(observed)
 					assert.GreaterOrEqual(t, len(delays), namespaces*int(observed/period-1), "every value wakes its subscriber")
@@ -94,7 +94,7 @@ func TestRefresh(t *testing.T) {
 	t.Run("is found again after the server has restarted", func(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			server := ticker{origin: time.Now().Add(-time.Hour), period: interval}
-			f := follow(t, func(now time.Time) time.Time { return server.last(now) })
+			f := follow(t, server.last)
 			pass(time.Minute)
 			f.locked(func() { server.origin = server.origin.Add(5 * time.Second) })
 			pass(searchEvery)
@@ -104,13 +104,13 @@ func TestRefresh(t *testing.T) {
 	})
 	t.Run("does better than a random phase if refreshes take up to 4 s longer", func(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
-			delays, _ := follow(t, ticker{origin: time.Now().Add(-time.Hour), period: interval, jitter: 4 * time.Second}.last).observe(5 * observed)
+			delays, _ := follow(t, (&ticker{origin: time.Now().Add(-time.Hour), period: interval, jitter: 4 * time.Second}).last).observe(5 * observed)
 			assert.Less(t, mean(delays), interval/2)
 		})
 	})
 	t.Run("does as well as a random phase at a period that does not fit the interval", func(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
-			delays, _ := follow(t, ticker{origin: time.Now().Add(-time.Hour), period: 22 * time.Second}.last).observe(5 * observed)
+			delays, _ := follow(t, (&ticker{origin: time.Now().Add(-time.Hour), period: 22 * time.Second}).last).observe(5 * observed)
 			assert.InDelta(t, (interval / 2).Seconds(), mean(delays).Seconds(), 0.5)
 		})
 	})
