@@ -342,8 +342,22 @@ func (p *platform) record(commit release.Commit) {
 	require.NoError(p, os.WriteFile(storedPath(commit), append([]byte(header), text...), 0o600))
 }
 
+// withSchedules returns the Deployments of the stored manifests whose count may fall with the time of day.
+func (p *platform) withSchedules() map[client.ObjectKey]bool {
+	var list v1alpha1.AutoScalerList
+	require.NoError(p, p.client.List(p.Context(), &list))
+	scheduled := map[client.ObjectKey]bool{}
+	for _, a := range list.Items {
+		if a.Namespace != tenant && len(a.Spec.Schedules) > 0 {
+			scheduled[client.ObjectKey{Namespace: a.Namespace, Name: a.Spec.TargetRef.Name}] = true
+		}
+	}
+	return scheduled
+}
+
 // watchForDips follows every change of every Deployment until the returned check is called.
 func (p *platform) watchForDips() (check func()) {
+	scheduled := p.withSchedules()
 	// Without a resource version the watch starts with the current objects.
 	watcher, err := p.client.Watch(p.Context(), &appsv1.DeploymentList{})
 	require.NoError(p, err)
@@ -356,7 +370,7 @@ func (p *platform) watchForDips() (check func()) {
 			if d, ok := event.Object.(*appsv1.Deployment); ok {
 				key := client.ObjectKeyFromObject(d)
 				becameIdle := *d.Spec.Replicas == 0 && slices.Contains([]string{idleDeployment, idlePaused, manifestZero}, d.Name)
-				if *d.Spec.Replicas < counts[key] && !becameIdle {
+				if *d.Spec.Replicas < counts[key] && !becameIdle && !scheduled[key] {
 					dips = append(dips, fmt.Sprintf("%s: %s from %d to %d", time.Now().Format(time.TimeOnly), key, counts[key], *d.Spec.Replicas))
 				}
 				counts[key] = *d.Spec.Replicas
