@@ -22,6 +22,8 @@ const (
 	promptly = pollInterval
 	// markingPause is how long the operator does without marks after a patch has failed.
 	markingPause = time.Minute
+	// storedPrecision is what a time loses in a status.
+	storedPrecision = time.Second
 )
 
 func (s *setup) busyMetricOf(p pod) string {
@@ -189,9 +191,42 @@ func (j judge) isNewJob(r removal) bool {
 	return false
 }
 
-// waited is the longest that a scale-down can have waited: since the operator last had to see that the replicas
-// were needed, or that it was paused or not in charge.
+// waited is the longest that a scale-down can have waited. The wait starts over when a pod is removed before the
+// deadline, unless the count is above the maximum.
 func (j judge) waited(c change) time.Duration {
+	longest := j.unneededFor(c)
+	if j.lately(promptly, c.instant, func(m *moment) bool { return m.count > j.limits(m).high }) {
+		return longest
+	}
+	for _, earlier := range slices.Backward(j.changes) {
+		sent, byOperator := j.writes[earlier.version]
+		if !byOperator || earlier.version >= c.version || earlier.to >= earlier.from {
+			continue
+		}
+		if earlier.instant = sent; j.couldStore(sent) && j.waited(earlier) < j.busyWait {
+			return min(longest, c.wall.Sub(sent.wall)+storedPrecision)
+		}
+		break
+	}
+	return longest
+}
+
+// couldStore reports whether the operator was undisturbed for long enough after a write to record it in the status.
+func (j judge) couldStore(write instant) bool {
+	for _, m := range j.moments[j.indexAfter(write.wall):] {
+		if j.suspension(&m) != noExcuse {
+			return false
+		}
+		if m.steady-write.steady >= pollInterval+inFlight {
+			break
+		}
+	}
+	return true
+}
+
+// unneededFor is the time since the operator last had to see that the replicas were needed, or that it was paused or
+// not in charge.
+func (j judge) unneededFor(c change) time.Duration {
 	var latest *moment
 	for i := j.indexAfter(c.wall) - 1; i >= 0; i-- {
 		m := &j.moments[i]

@@ -137,6 +137,14 @@ func TestJudge(t *testing.T) {
 	allBusy := func(s *story) { s.metrics, s.now.jobSlots = []metric{externalQueue}, []slots{{0, lastSlot}} }
 	reports := func(pods int) func(*story) { return func(s *story) { s.reported["event"] = pods } }
 	overruled := func() *story { return jobIn(0, shortBusyWait, 0).with(allBusy).pass(time.Minute).operatorScales(2) }
+	// losesIdlePod removes the one idle pod in the middle of a wait, and later a busy one.
+	losesIdlePod := func(waitsAgain time.Duration) *story {
+		s := jobIn(0, mediumBusyWait, 0).with(allBusy).with(func(s *story) { s.now.jobSlots = []slots{{0, 2}} })
+		for i := range s.moments {
+			s.moments[i].load = busy
+		}
+		return s.pass(30 * time.Second).operatorScales(3).pass(waitsAgain).operatorScales(2).with(reports(1)).pass(window)
+	}
 	shows := func(status shown) func(*story) { return func(s *story) { s.now.shown = status } }
 	paused := func(s *story) { s.now.paused = true }
 	goSilent := func(s *story) { s.silent, s.now.saturates = []int{2, 3}, true }
@@ -219,6 +227,8 @@ func TestJudge(t *testing.T) {
 		{"rejects a write that interrupts a long job", jobIn(3, longBusyWait, time.Minute).operatorScales(2).pass(window).review(), ruleSparesJobs},
 		{"accepts that for a job that has just begun", jobIn(3, longBusyWait, pollInterval).operatorScales(2).pass(window).review(), ""},
 		{"accepts that when the wait is over", overruled().pass(window).review(), ""},
+		{"accepts that when it is over after the removal of an idle pod", losesIdlePod(mediumBusyWait).review(), ""},
+		{"rejects the deadline from before that removal", losesIdlePod(mediumBusyWait / 2).review(), ruleSparesJobs},
 		{"rejects that if an idle pod stays", jobIn(3, shortBusyWait, time.Minute).operatorScales(2).pass(window).review(), ruleSparesJobs},
 		{
 			"rejects the loss of a new job long after the write",
