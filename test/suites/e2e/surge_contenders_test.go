@@ -74,7 +74,7 @@ func (t *twin) deployment(replicas int32) *appsv1.Deployment {
 // autoscalerOf returns a twin's manifest. Only the names differ from those in the files and on the page.
 func (b *surgeBench) autoscalerOf(t *twin) string {
 	b.Helper()
-	text := b.fromPage("AutoScaler")
+	text := script.Manifest(b.T, "surges", "AutoScaler")
 	if t.manifest != "" {
 		text = b.surgeManifest(t.manifest)
 	}
@@ -86,20 +86,4 @@ func (w *testEnv) surgeManifest(name string) string {
 	text, err := manifests.ReadFile("manifests/surge/" + name)
 	require.NoError(w, err)
 	return string(text)
-}
-
-// fromPage returns the object of a kind in the recipe.
-func (w *testEnv) fromPage(kind string) string {
-	w.Helper()
-	blocks, err := script.Read(script.Page(w.root, "surges"))
-	require.NoError(w, err)
-	for _, block := range blocks {
-		for document := range strings.SplitSeq(block.Text, "\n---\n") {
-			if block.File() == "arrivals.yaml" && strings.Contains(document, "\nkind: "+kind+"\n") {
-				return document
-			}
-		}
-	}
-	require.FailNow(w, "the recipe has no "+kind)
-	return ""
 }

@@ -24,6 +24,7 @@ import (
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/test/env/adapters"
 	"example.com/platform/autoscale-operator/test/env/binaries"
+	"example.com/platform/autoscale-operator/test/env/script"
 )
 
 // TestSurge sends the same loads to services under the operator, the HPA controller and KEDA, and counts the requests
@@ -117,7 +118,7 @@ func startSurgeBench(t *testing.T, rounds []*round) *surgeBench {
 	}
 	b.scrapeGateway()
 	b.mustUpgrade(b.chart(), release, systemNamespace, "--set=certificates.mode=generated")
-	b.applyDraft(strings.ReplaceAll(b.fromPage("MetricProfile"), "production", shop))
+	b.applyDraft(strings.ReplaceAll(script.Manifest(b.T, "surges", "MetricProfile"), "production", shop))
 	host := adapters.Host{Cluster: b.node.Cluster(), Address: b.node.Address().String(), Register: b.node.Register}
 	adapters.StartKEDA(t, host)
 	adapters.StartPrometheusAdapter(t, host, b.prometheusURL, "manifests/surge/adapter.yaml", adapters.Custom)

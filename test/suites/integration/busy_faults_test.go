@@ -5,7 +5,6 @@ package integration
 
 import (
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -17,7 +16,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/yaml"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding/workload"
@@ -52,21 +50,6 @@ func (w *workers) reason(condition string) string {
 	return c.Reason
 }
 
-// fromManual decodes the first manifest of a kind on a page.
-func fromManual(t *testing.T, page, kind string, into client.Object) {
-	blocks, err := script.Read(script.Page("../../..", page))
-	require.NoError(t, err)
-	for _, block := range blocks {
-		for document := range strings.SplitSeq(block.Text, "---\n") {
-			if strings.Contains(document, "\nkind: "+kind+"\n") {
-				require.NoError(t, yaml.UnmarshalStrict([]byte(document), into))
-				return
-			}
-		}
-	}
-	require.FailNow(t, "the page has no "+kind, page)
-}
-
 // workerProfiles serves the samples of the workers for MetricProfiles.
 type workerProfiles struct{ *workers }
 
@@ -75,13 +58,11 @@ func (workerProfiles) Subscribe(prometheus.Subscriber, time.Duration, []promethe
 func (c *busyCluster) testManual(t *testing.T) {
 	w := c.start(t, workload.Deployment, 8)
 	for _, page := range []string{"scale-to-zero", "busy-pods"} {
-		var profile v1alpha1.MetricProfile
-		fromManual(t, page, "MetricProfile", &profile)
+		profile := script.Object[v1alpha1.MetricProfile](t, page, "MetricProfile")
 		profile.Spec.AllowedNamespaces[0] = v1alpha1.NamespaceName(w.namespace)
-		require.NoError(t, c.Client.Create(t.Context(), &profile))
+		require.NoError(t, c.Client.Create(t.Context(), profile))
 	}
-	var a v1alpha1.AutoScaler
-	fromManual(t, "busy-pods", "AutoScaler", &a)
+	a := script.Object[v1alpha1.AutoScaler](t, "busy-pods", "AutoScaler")
 	a.Spec.TargetRef.Name = "web"
 	w.operator.Sampler = workerProfiles{w}
 	w.edit(func(s *v1alpha1.AutoScalerSpec) { *s = a.Spec })

@@ -5,7 +5,6 @@ package twin
 import (
 	"fmt"
 	"net/http"
-	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -21,10 +20,8 @@ import (
 	externalv1beta1 "k8s.io/metrics/pkg/apis/external_metrics/v1beta1"
 	metricsv1beta1 "k8s.io/metrics/pkg/apis/metrics/v1beta1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/yaml"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/test/env/binaries"
 	"example.com/platform/autoscale-operator/test/env/builders"
 	"example.com/platform/autoscale-operator/test/env/cluster"
 	"example.com/platform/autoscale-operator/test/env/podmodel"
@@ -45,37 +42,17 @@ type contest struct {
 	byNamespace map[string]*pool
 }
 
-// fromManual returns the first object of a kind on a page of the manual.
-func fromManual[T any](t *testing.T, page, kind string) *T {
-	t.Helper()
-	root, err := binaries.CheckoutRoot()
-	require.NoError(t, err)
-	blocks, err := script.Read(script.Page(root, page))
-	require.NoError(t, err)
-	for _, block := range blocks {
-		for manifest := range strings.SplitSeq(block.Text, "---\n") {
-			if strings.Contains(manifest, "\nkind: "+kind+"\n") {
-				object := new(T)
-				require.NoError(t, yaml.UnmarshalStrict([]byte(manifest), object))
-				return object
-			}
-		}
-	}
-	require.FailNow(t, "the page "+page+" has no "+kind)
-	return nil
-}
-
 func (c *contest) install(t *testing.T, admin client.Client) {
 	t.Helper()
 	for _, page := range []string{"busy-pods", "scale-to-zero"} {
-		profile := fromManual[v1alpha1.MetricProfile](t, page, "MetricProfile")
+		profile := script.Object[v1alpha1.MetricProfile](t, page, "MetricProfile")
 		for namespace := range c.byNamespace {
 			profile.Spec.AllowedNamespaces = append(profile.Spec.AllowedNamespaces, v1alpha1.NamespaceName(namespace))
 		}
 		require.NoError(t, admin.Create(t.Context(), profile))
 	}
 	for namespace, p := range c.byNamespace {
-		workers := fromManual[appsv1.Deployment](t, "busy-pods", "Deployment")
+		workers := script.Object[appsv1.Deployment](t, "busy-pods", "Deployment")
 		p.grace = time.Duration(*workers.Spec.Template.Spec.TerminationGracePeriodSeconds) * time.Second
 		for _, object := range []client.Object{workers, p.autoscaler(t)} {
 			object.SetNamespace(namespace)
@@ -87,7 +64,7 @@ func (c *contest) install(t *testing.T, admin client.Client) {
 // autoscaler returns the manual's AutoScaler with the contender's window, or an HPA with the same targets.
 func (p *pool) autoscaler(t *testing.T) client.Object {
 	t.Helper()
-	a := fromManual[v1alpha1.AutoScaler](t, "busy-pods", "AutoScaler")
+	a := script.Object[v1alpha1.AutoScaler](t, "busy-pods", "AutoScaler")
 	a.Spec.Behavior = &v1alpha1.Behavior{ScaleDownStabilizationSeconds: &p.window}
 	queue, jobs := &a.Spec.Metrics[0], &a.Spec.Metrics[1]
 	require.NotEmpty(t, jobs.TargetPerReplica, "the manual's AutoScaler does not count the running jobs")
