@@ -73,7 +73,8 @@
 //
 // While a rollout has old pods, and its new ones are missing or not Ready:
 //
-//	replicas     = at least min(current, max)                 rollout.go
+//	replicas     = at least min(current, max), and enough     rollout.go
+//	               for one old pod to serve
 //	replicas     = up to twice the need, so that the old pods meet it, once the
 //	               rollout has made no progress for PodStartup
 //

@@ -26,6 +26,8 @@ type expectation struct {
 	reaction time.Duration
 	// serving, if set, is the number of pods that must stay Ready throughout.
 	serving int32
+	// servesMore is set if more pods must be Ready in the end than under the HPA.
+	servesMore bool
 }
 
 // likeHPA expects that the operator never goes below the HPA's lowest count, adds at most one
@@ -53,6 +55,11 @@ func keepsServing(throughout, final int32) expectation {
 	return expectation{final: final, serving: throughout, growth: true, hpaIsWrong: true}
 }
 
+func (e expectation) servingMoreThanHPA() expectation {
+	e.servesMore = true
+	return e
+}
+
 func (e expectation) reactingWithin(limit time.Duration) expectation {
 	e.reaction = limit
 	return e
@@ -76,6 +83,9 @@ func (e expectation) check(t *testing.T, ours, hpa history) {
 		assert.GreaterOrEqual(t, ours.fewestReady, e.serving, "too few pods stayed Ready")
 		assert.True(t, e.isFinal(ours.finalReady), "%d pods are Ready in the end, but the load calls for %d", ours.finalReady, e.final)
 		assert.LessOrEqual(t, slices.Max(ours.counts()), 2*e.final, "the peak is too far above the need")
+	}
+	if e.servesMore {
+		assert.Greater(t, ours.finalReady, hpa.finalReady, "Ready pods in the end, compared with the HPA's")
 	}
 	if e.hpaIsWrong {
 		return

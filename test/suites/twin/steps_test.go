@@ -41,15 +41,19 @@ func outlastWindow(tw *twin) {
 	tw.await("the end of the window", func() bool { return time.Since(began) > metricsLag+scaleDownWindow+pollInterval })
 }
 
-func setMinimum(replicas int32) step {
+func setBound(field string, replicas int32) step {
 	return func(tw *twin) {
-		patch := client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"spec":{"minReplicas":%d}}`, replicas))
+		patch := client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"spec":{%q:%d}}`, field, replicas))
 		require.NoError(tw, tw.bed.Client.Patch(tw.Context(), tw.autoscaler, patch))
 	}
 }
 
 func awaitReadyPods(count int32) step {
 	return func(tw *twin) { tw.await("the added pods", func() bool { return tw.workload.readyPods() >= count }) }
+}
+
+func awaitLostPod(tw *twin) {
+	tw.await("the loss of a Ready pod", func() bool { return tw.workload.readyPods() < tw.replicas })
 }
 
 // runJob starts a Job whose pods have the workload's labels and use their whole request. The cluster has no
