@@ -64,6 +64,9 @@ func draw(seed uint64) *script {
 	if d.disturbed {
 		at := []time.Duration{25 * time.Second, time.Minute}[seed/blockSize/2%2]
 		s.events = append(s.events, event{what: operatorKilled, at: at, lasts: 5 * time.Second})
+		if s.busyWait == mediumBusyWait {
+			s.busyWait = takeoverBusyWait
+		}
 	}
 	slices.SortStableFunc(s.events, func(a, b event) int { return cmp.Compare(a.at, b.at) })
 	for i := range s.events {

@@ -12,10 +12,13 @@ import (
 const (
 	longJobsMetric  = "long-jobs"
 	otherJobsMetric = "other-jobs"
-	// A medium wait outlasts a change of leader, and a long one every script.
+	// A long wait outlasts every script.
 	shortBusyWait  = 15 * time.Second
 	mediumBusyWait = 45 * time.Second
 	longBusyWait   = time.Hour
+	// takeoverBusyWait outlasts the lease of a killed leader and the window of the next one, so it shows which deadline
+	// that one goes by.
+	takeoverBusyWait = 75 * time.Second
 	// inFlight is the time from a response to a write that is based on it, and promptly that from a write until
 	// its pods are told to end. Both are on the steady clock.
 	inFlight = 3 * time.Second
