@@ -96,7 +96,7 @@ func (p *poll[Query, Request, Response]) next(outcome Outcome, isNewer bool) tim
 		return outcome.Arrived.Add(p.background.Retry)
 	}
 	if p.pool.refresh.observe(&p.job, outcome, isNewer) {
-		return outcome.Arrived.Add(probeInterval)
+		return outcome.Arrived.Add(p.pool.refresh.untilNextProbe())
 	}
 	since := outcome.Arrived.Sub(cmp.Or(p.pool.refresh.phase, p.phase)) % p.interval
 	if since < 0 {

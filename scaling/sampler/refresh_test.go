@@ -73,7 +73,8 @@ func mean(delays []time.Duration) (sum time.Duration) {
 
 func TestRefresh(t *testing.T) {
 	const (
-		soon      = probeInterval + refreshMargin + 3*tick
+		soon      = 1500 * time.Millisecond
+		probeGap  = 500 * time.Millisecond
 		observed  = 4 * searchEvery
 		scheduled = namespaces * int(observed/interval)
 	)
@@ -86,7 +87,7 @@ func TestRefresh(t *testing.T) {
 					delays, requests := f.observe(observed)
 					assert.GreaterOrEqual(t, len(delays), namespaces*int(observed/period-1), "every value wakes its subscriber")
 					assert.Less(t, slices.Max(delays), soon)
-					assert.Less(t, requests, scheduled+4*(namespaces+int(period/probeInterval)))
+					assert.Less(t, requests, scheduled+4*(namespaces+int(period/probeGap)))
 				})
 			})
 		}
@@ -108,11 +109,16 @@ func TestRefresh(t *testing.T) {
 			assert.Less(t, mean(delays), interval/2)
 		})
 	})
-	t.Run("does as well as a random phase at a period that does not fit the interval", func(t *testing.T) {
-		synctest.Test(t, func(t *testing.T) {
-			delays, _ := follow(t, (&ticker{origin: time.Now().Add(-time.Hour), period: 22 * time.Second}).last).observe(5 * observed)
-			assert.InDelta(t, (interval / 2).Seconds(), mean(delays).Seconds(), 0.5)
-		})
+	// At one such period, the same few delays recur after each search, and their mean is up to about a second off.
+	t.Run("does as well as a random phase over the periods that do not fit the interval", func(t *testing.T) {
+		var means []time.Duration
+		for _, seconds := range []time.Duration{16, 17, 19, 22, 23, 26, 28, 29} {
+			synctest.Test(t, func(t *testing.T) {
+				delays, _ := follow(t, (&ticker{origin: time.Now().Add(-time.Hour), period: seconds * time.Second}).last).observe(observed)
+				means = append(means, mean(delays))
+			})
+		}
+		assert.InDelta(t, (interval / 2).Seconds(), mean(means).Seconds(), 0.5)
 	})
 	t.Run("leaves the polls spread if each response has new values", func(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
@@ -129,7 +135,7 @@ func TestRefresh(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			start := time.Now()
 			_, requests := follow(t, func(time.Time) time.Time { return start }).observe(observed)
-			assert.Less(t, requests, scheduled+namespaces+4*int(searchFor/probeInterval))
+			assert.Less(t, requests, scheduled+namespaces+4*int(searchFor/probeGap))
 		})
 	})
 	for name, b := range map[string]behavior{"slow": {takes: 2 * time.Second}, "failing": {fails: true}} {

@@ -25,9 +25,11 @@ const (
 	// podsChangePeriod is the time over which the surges are spread.
 	podsChangePeriod = 4 * podsPoll
 	// surgingOneIn is the share of the workloads that surge.
-	surgingOneIn  = 10
-	maxHeapPerPod = 3 << 10
-	hpaUser       = "system:serviceaccount:kube-system:horizontal-pod-autoscaler"
+	surgingOneIn = 10
+	// probesPerSecond is the rate at which the operator searches for the refresh.
+	probesPerSecond = 2
+	maxHeapPerPod   = 3 << 10
+	hpaUser         = "system:serviceaccount:kube-system:horizontal-pod-autoscaler"
 )
 
 // TestPods scales the same workloads on CPU, first with the operator and then with Kubernetes' HPA
@@ -53,7 +55,7 @@ func TestPods(t *testing.T) {
 	assert.LessOrEqual(t, operator.median(), hpa.median()/3, "median from a new value to the write, compared with the HPA's")
 	assert.LessOrEqual(t, operator.p99(), hpa.p99(), "p99 from a new value to the write, compared with the HPA's")
 	assert.LessOrEqual(t, operator.requestsPerPoll(), hpa.requestsPerPoll()/10, "metrics requests per poll interval, compared with the HPA's")
-	search := int(podsPoll/time.Second) + b.namespaces()
+	search := probesPerSecond*int(podsPoll/time.Second) + b.namespaces()
 	assert.LessOrEqual(t, operator.requests, b.namespaces()*int(operator.took/podsPoll)+search, "metrics requests: one per namespace and poll interval")
 	assert.LessOrEqual(t, heapPerPod, float64(maxHeapPerPod), "bytes of heap per watched pod")
 }
