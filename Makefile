@@ -41,7 +41,7 @@ REPLICAS ?= 1
 FLEET ?= 10000
 FLEET_POLLS ?= 12
 # How often bench-steady starts each version. The polls are divided among the passes.
-FLEET_PASSES ?= 2
+FLEET_PASSES ?= 4
 # AutoScalers that bench-burst creates at once.
 BURST ?= 10000
 # Workloads of bench-pods, a multiple of 20.
@@ -326,7 +326,7 @@ bench-fleet: ## Measure the cost of 10,000 AutoScalers, also while a tenth use a
 	@FLEET=$(FLEET) FLEET_POLLS=$(FLEET_POLLS) $(GO) test -tags=$(BUILD_TAGS),perf -timeout=90m -count=1 -v -run 'TestFleet|TestTheQuantile' ./test/suites/perf
 
 .PHONY: bench-steady
-bench-steady: ## Compare the cost of a steady fleet with that of the latest release. FLEET=10000, FLEET_POLLS=12, FLEET_PASSES=2.
+bench-steady: ## Compare the cost of a steady fleet with that of the latest release. FLEET=10000, FLEET_POLLS=12, FLEET_PASSES=4.
 	@FLEET_PASSES=$(FLEET_PASSES) FLEET=$(FLEET) FLEET_POLLS=$(FLEET_POLLS) $(GO) test -tags=$(BUILD_TAGS),perf -timeout=90m -count=1 -v -run TestSteadyFleetAgainstRelease ./test/suites/perf
 
 .PHONY: bench-burst

@@ -18,7 +18,7 @@ const (
 	steadyBound = 1.15
 	// steadyPasses is how often each version runs by default. The lag depends on which queries happen to coincide, and
 	// that differs from one start to the next.
-	steadyPasses = 2
+	steadyPasses = 4
 )
 
 // steadyCost adds up the steady phases of one version of the operator.
