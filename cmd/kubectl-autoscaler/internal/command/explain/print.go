@@ -48,6 +48,7 @@ func (v *View) print(w io.Writer, now time.Time, c cli.Color) {
 	v.printMetrics(w, now)
 	v.printDecision(w, now)
 	v.printNext(w, c)
+	v.printSettling(w)
 	v.printAge(w, now)
 	printConditions(w, v.Conditions, now, c)
 }
@@ -203,14 +204,25 @@ func (v *View) proviso() string {
 			failed = append(failed, cli.Escape(metrics[i].Name))
 		}
 	}
+	changes := "the load changes"
+	if v.settlingSeconds > 0 {
+		changes += " or a new pod settles"
+	}
 	recovers := "metric " + strings.Join(failed, " or ") + " gets a valid sample"
 	switch len(failed) {
 	case 0:
-		return ", unless the load changes"
+		return ", unless " + changes
 	case len(metrics):
 		return ", unless " + recovers
 	}
-	return ", unless the load changes or " + recovers
+	return ", unless " + changes + " or " + recovers
+}
+
+// printSettling explains why a high load may ask for no replicas. The status does not say which pods are settling.
+func (v *View) printSettling(w io.Writer) {
+	if v.Decision != nil && v.settlingSeconds > 0 {
+		fmt.Fprintf(w, "            A new pod's load is capped for %d s after it becomes Ready (podSettlingSeconds). The load above is not.\n", v.settlingSeconds)
+	}
 }
 
 // printAge qualifies the projection if the operator may have seen another load since it wrote the status.
@@ -219,7 +231,7 @@ func (v *View) printAge(w io.Writer, now time.Time) {
 		return
 	}
 	if age := now.Sub(v.Decision.Time.Time); age > 2*time.Duration(v.PollSeconds)*time.Second {
-		fmt.Fprintf(w, "            This assumes the load of %s ago. A large change shows here within a minute, and a small one can take several.\n", duration.HumanDuration(age))
+		fmt.Fprintf(w, "            This assumes the load of %s ago. A large change in demand shows within a minute; others can take several.\n", duration.HumanDuration(age))
 	}
 }
 

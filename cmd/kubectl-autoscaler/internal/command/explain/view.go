@@ -10,6 +10,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
@@ -66,6 +67,8 @@ type View struct {
 
 	// isRolling is set while a rollout waits for its new pods.
 	isRolling bool
+	// settlingSeconds is the AutoScaler's podSettlingSeconds.
+	settlingSeconds int32
 }
 
 func (v *View) recordError(part string, err error) {
@@ -124,6 +127,7 @@ func (g *gatherer) view(ctx context.Context, namespace, name string, now time.Ti
 		MinReplicas: a.Spec.MinReplicas, MaxReplicas: a.Spec.MaxReplicas, PollSeconds: cmp.Or(a.Spec.PollIntervalSeconds, v1alpha1.DefaultPollIntervalSeconds),
 		Decision: a.Status.LastDecision, Shadow: a.Status.Shadow, Forecast: a.Status.Forecast, Contention: a.Status.Contention, Conditions: a.Status.Conditions,
 		Busy: a.Status.Busy, LastWrite: lastWrite(a), Next: []Move{}, BlockedReason: blockedReason(a),
+		settlingSeconds: ptr.Deref(a.Spec.PodSettlingSeconds, 0),
 	}
 	w := g.addWorkload(ctx, v, target)
 	v.isRolling = w != nil && w.Ready > 0 && w.Rollout() != nil

@@ -91,6 +91,23 @@ func TestWhatMayNotBeReadIsLeftOut(t *testing.T) {
 	}
 }
 
+func TestSettlingIsNamedOnlyIfItIsSet(t *testing.T) {
+	printed := func(seconds *int32) string {
+		r := newReader(t, "none", nil)
+		r.autoscaler.Spec.PodSettlingSeconds = seconds
+		v, err := (&gatherer{client: r}).view(t.Context(), "production", "web", noon.Add(5*time.Minute))
+		require.NoError(t, err)
+		var out bytes.Buffer
+		v.print(&out, noon, cli.Color{})
+		return out.String()
+	}
+
+	set := printed(new(int32(60)))
+	assert.Contains(t, set, "unless the load changes or a new pod settles\n")
+	assert.Contains(t, set, "capped for 60 s after it becomes Ready (podSettlingSeconds)")
+	assert.NotRegexp(t, "(?i)settl", printed(nil))
+}
+
 func TestAForecastIsExplained(t *testing.T) {
 	r := newReader(t, "none", nil)
 	for want, forecast := range map[string]v1alpha1.ForecastStatus{
