@@ -112,9 +112,9 @@ func TestRefresh(t *testing.T) {
 	// At one such period, the same few delays recur after each search, and their mean is up to about a second off.
 	t.Run("does as well as a random phase over the periods that do not fit the interval", func(t *testing.T) {
 		var means []time.Duration
-		for _, seconds := range []time.Duration{16, 17, 19, 22, 23, 26, 28, 29} {
+		for _, seconds := range []int{16, 17, 19, 22, 23, 26, 28, 29} {
 			synctest.Test(t, func(t *testing.T) {
-				delays, _ := follow(t, (&ticker{origin: time.Now().Add(-time.Hour), period: seconds * time.Second}).last).observe(observed)
+				delays, _ := follow(t, (&ticker{origin: time.Now().Add(-time.Hour), period: time.Duration(seconds) * time.Second}).last).observe(observed)
 				means = append(means, mean(delays))
 			})
 		}
