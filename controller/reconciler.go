@@ -171,7 +171,7 @@ func (r *Reconciler) manage(ctx context.Context, s *state, facts count.Facts) (*
 	return o, scaled.next.within(lookAgain).within(o.Metrics.Again)
 }
 
-// worthBackingOff returns the first error for which the queue backs off. Conflicts are repeated at once, and missing
+// worthBackingOff returns the first error for which the queue backs off. Conflicts are retried soon, and missing
 // permissions at the next poll.
 func worthBackingOff(errs ...error) error {
 	for _, err := range errs {

@@ -43,7 +43,7 @@ func (s *states) get(f *count.Facts) *state {
 	if known == nil || known.uid != uid {
 		known = &state{
 			uid: uid, count: count.Restore(&f.Stored), policy: decide.Restore(f),
-			forecast: forecast.Restore(f.Stored.Forecast, f.Now), effect: effect.Restore(&f.AutoScaler.Status, f.Now),
+			forecast: forecast.Restore(f.Stored.Forecast, f.Now), effect: effect.Restore(&f.Stored, f.Now),
 		}
 		s.byName[key] = known
 	}

@@ -36,6 +36,15 @@ func Find(s *v1alpha1.AutoScalerStatus, name string) metav1.Condition {
 	return metav1.Condition{}
 }
 
+// LacksPods reports whether the condition ScalingEffective says that pods do not come.
+func LacksPods(c metav1.Condition) bool {
+	switch c.Reason {
+	case v1alpha1.ReasonPodsPending, v1alpha1.ReasonPodsNotReady, v1alpha1.ReasonRolloutStalled, v1alpha1.ReasonBlockedByUnreadyPod:
+		return true
+	}
+	return false
+}
+
 // Shorten cuts a text to a number of bytes, between characters.
 func Shorten(text string, limit int) string {
 	if len(text) <= limit {

@@ -4,6 +4,7 @@
 //	contention.go  Has another writer changed the count, and how soon is that undone?
 //	write.go       What did we write, even if the response was lost?
 //	zero.go        Is a count of 0 our own, or a person's?
+//	deploy.go      Which count did the last deploy ask for?
 //	record.go      What must the ScaleBinding record?
 //	shadow.go      Which count would a dry run have?
 //	state.go       What is remembered, and what does the status show of it?

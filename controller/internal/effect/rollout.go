@@ -14,14 +14,6 @@ import (
 // stallMemory outlasts the time that the policy needs to find a rollout stalled again after a restart.
 const stallMemory = 3 * time.Minute
 
-// stalledUntil returns how long a stored status vouches for a stalled rollout.
-func stalledUntil(last *v1alpha1.AutoScalerStatus, now time.Time) time.Time {
-	if condition.Find(last, v1alpha1.ConditionScalingEffective).Reason != v1alpha1.ReasonRolloutStalled {
-		return time.Time{}
-	}
-	return now.Add(stallMemory)
-}
-
 func (s *State) isRolloutStalled(in *Input) bool {
 	return in.Decision.RolloutStalled || in.Metrics.Rollout != nil && in.Now.Before(s.stalledUntil)
 }

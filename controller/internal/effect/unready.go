@@ -4,10 +4,7 @@ import (
 	"cmp"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
-	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/controller/internal/condition"
+	"example.com/platform/autoscale-operator/controller/internal/stored"
 )
 
 const (
@@ -54,18 +51,13 @@ func (s *State) observeUnready(in *Input) {
 }
 
 // Restore continues from a stored status, so that a restart does not report missing pods as healthy for a while.
-func Restore(last *v1alpha1.AutoScalerStatus, now time.Time) State {
-	if !LacksPods(condition.Find(last, v1alpha1.ConditionScalingEffective)) {
+func Restore(last *stored.Record, now time.Time) State {
+	if !last.LackedPods {
 		return State{}
 	}
-	return State{target: last.TargetUID, stalledUntil: stalledUntil(last, now), unready: unreadyState{since: now.Add(-startPatience), overdue: true}}
-}
-
-// LacksPods reports whether the condition ScalingEffective says that pods do not come.
-func LacksPods(c metav1.Condition) bool {
-	switch c.Reason {
-	case v1alpha1.ReasonPodsPending, v1alpha1.ReasonPodsNotReady, v1alpha1.ReasonRolloutStalled, v1alpha1.ReasonBlockedByUnreadyPod:
-		return true
+	s := State{target: last.TargetUID, unready: unreadyState{since: now.Add(-startPatience), overdue: true}}
+	if last.RolloutStalled {
+		s.stalledUntil = now.Add(stallMemory)
 	}
-	return false
+	return s
 }

@@ -12,6 +12,7 @@ import (
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/controller/internal/sampling"
+	"example.com/platform/autoscale-operator/controller/internal/stored"
 	"example.com/platform/autoscale-operator/controller/internal/target"
 	"example.com/platform/autoscale-operator/scaling"
 )
@@ -46,7 +47,8 @@ func TestPodsNotReady(t *testing.T) {
 		"survives a restart":                 {v1alpha1.ReasonPodsNotReady, []minute{{5, 0, 5}}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := Restore(&v1alpha1.AutoScalerStatus{Conditions: []metav1.Condition{{Type: v1alpha1.ConditionScalingEffective, Reason: tc.stored}}}, noon)
+			last := v1alpha1.AutoScalerStatus{Conditions: []metav1.Condition{{Type: v1alpha1.ConditionScalingEffective, Reason: tc.stored}}}
+			s := Restore(new(stored.Read(&v1alpha1.AutoScaler{Status: last}, nil, noon)), noon)
 			var got metav1.Condition
 			for i, m := range tc.minutes {
 				s.SeeTarget(&target.Target{Replicas: m.replicas, Object: &workload.Workload{}}, noon)

@@ -6,7 +6,9 @@
 //	write.go     has the only write to /scale, and the checks before it
 //	settle.go    updates the ScaleBinding at the end of an evaluation
 //	release.go   ends a claim
-//	wake.go      starts an idle workload that its AutoScaler leaves
+//	leave.go     decides which count a workload is left with
+//	wake.go      starts an idle workload that its AutoScaler leaves or yields
+//	deploy.go    finishes a deploy that removed the AutoScaler
 package owner
 
 import (

@@ -17,7 +17,6 @@ import (
 	"example.com/platform/autoscale-operator/controller/internal/apierror"
 	"example.com/platform/autoscale-operator/controller/internal/condition"
 	"example.com/platform/autoscale-operator/controller/internal/count"
-	"example.com/platform/autoscale-operator/controller/internal/effect"
 	"example.com/platform/autoscale-operator/controller/internal/sampling"
 	"example.com/platform/autoscale-operator/scaling"
 )
@@ -105,7 +104,7 @@ func (o *Outcome) readyAfterDecision(metrics, able *metav1.Condition) metav1.Con
 		return condition.Unknown(v1alpha1.ReasonScaling, "the replica count was just changed")
 	case o.IdleAfter(o.Write):
 		return condition.True(v1alpha1.ReasonIdle, fmt.Sprintf("there is no work, so the %s is scaled to 0; it is woken when there is", o.Target.Key.Kind()))
-	case effect.LacksPods(o.Effect):
+	case condition.LacksPods(o.Effect):
 		return condition.True(o.Effect.Reason, o.Effect.Message) // False would fail the deploy that repairs the workload
 	case !o.Decision.Usable():
 		return condition.True(metrics.Reason, o.noMetricMessage())

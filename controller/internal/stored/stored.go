@@ -1,7 +1,9 @@
 // Package stored reads what earlier evaluations left in the status and in the ScaleBinding.
 //
-// No other package derives a write of the count from a stored condition. Every release stores these reasons,
+// No other package restores state from the reason of a condition. Every release stores these reasons,
 // so they are a format: TestRoundTrip in package status checks that what is written is read back.
+//
+// The policy's timers are read by spec.Memory instead, because kubectl autoscaler explain needs them too.
 package stored
 
 import (
@@ -38,6 +40,8 @@ type Record struct {
 	Decided bool
 	// SparedBusyPods means that the last decision had a busy threshold, so pods may carry marks.
 	SparedBusyPods bool
+	// LackedPods means that needed pods were reported as missing, and RolloutStalled that a rollout was the cause.
+	LackedPods, RolloutStalled bool
 	// LastActive is the newest time in the status.
 	LastActive, LastScaleDown time.Time
 
@@ -81,6 +85,7 @@ func Read(a *v1alpha1.AutoScaler, b *v1alpha1.ScaleBinding, now time.Time) Recor
 func readStatus(a *v1alpha1.AutoScaler) Record {
 	s := &a.Status
 	bound, able := condition.Find(s, v1alpha1.ConditionBound), condition.Find(s, v1alpha1.ConditionAbleToScale)
+	effective := condition.Find(s, v1alpha1.ConditionScalingEffective)
 	r := Record{
 		TargetUID: s.TargetUID, Replicas: s.TargetReplicas, Desired: s.DesiredReplicas, Idle: s.Idle,
 		Contention: s.Contention, Shadow: s.Shadow, Forecast: s.Forecast,
@@ -92,6 +97,8 @@ func readStatus(a *v1alpha1.AutoScaler) Record {
 		InTimedPause:        inTimedPause(a),
 		Decided:             s.LastDecision != nil && s.ObservedGeneration == a.Generation,
 		SparedBusyPods:      s.Busy != nil,
+		LackedPods:          condition.LacksPods(effective),
+		RolloutStalled:      effective.Reason == v1alpha1.ReasonRolloutStalled,
 		LastActive:          lastActive(s),
 		LastScaleDown:       ptr.Deref(s.LastScaleDownTime, metav1.Time{}).Time,
 	}

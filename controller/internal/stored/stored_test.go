@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/assert"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
@@ -24,6 +25,22 @@ func TestReadBinding(t *testing.T) {
 			b := &v1alpha1.ScaleBinding{Spec: tc.spec, Status: v1alpha1.ScaleBindingStatus{Phase: tc.phase}}
 			b.Spec.OwnerUID = "a"
 			assert.Equal(t, tc.want, Read(nil, b, time.Now()).Binding)
+		})
+	}
+}
+
+func TestReadMissingPods(t *testing.T) {
+	for reason, want := range map[string]Record{
+		v1alpha1.ReasonNotEvaluated:        {},
+		v1alpha1.ReasonPodsPending:         {LackedPods: true},
+		v1alpha1.ReasonPodsNotReady:        {LackedPods: true},
+		v1alpha1.ReasonBlockedByUnreadyPod: {LackedPods: true},
+		v1alpha1.ReasonRolloutStalled:      {LackedPods: true, RolloutStalled: true},
+	} {
+		t.Run(reason, func(t *testing.T) {
+			var a v1alpha1.AutoScaler
+			a.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionScalingEffective, Reason: reason}}
+			assert.Equal(t, want, Read(&a, nil, time.Now()))
 		})
 	}
 }
