@@ -25,7 +25,7 @@ const (
 	warnOtherTarget    = "spec.targetRef.name: this AutoScaler scales %s, and %s exists too; if Kustomize renames them, it needs config/kustomize/namereference.yaml"
 	warnTargetMissing  = "spec.targetRef.name: %s does not exist in namespace %q yet; the AutoScaler waits for it"
 	warnKindMissing    = "spec.targetRef.kind: the cluster does not serve %s of %s yet; the AutoScaler waits for its CRD"
-	warnSameName       = "spec.targetRef.kind: Deployment %q exists too; before rolling the operator back to a version without kinds, see docs/upgrade.md"
+	warnSameName       = "spec.targetRef.kind: Deployment %q exists too; before rolling the operator back to a version without kinds, see docs/rollback.md"
 	warnFlaggerTarget  = "spec.targetRef.name: Flagger keeps %s at 0 between releases and serves from its copy; scale %q instead"
 	warnControlled     = "spec.targetRef.name: %s is controlled by %s %q; make sure that its controller does not set %s"
 	warnDeletesVolumes = "spec.targetRef.name: %s has persistentVolumeClaimRetentionPolicy.whenScaled: Delete, so every scale-down deletes volumes"

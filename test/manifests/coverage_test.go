@@ -103,7 +103,7 @@ var unreachable = map[string]string{
 	// Unit tests cover these.
 	"the ScaleBinding of %s would be named %q, like that of %s, which AutoScaler %q scales":                                           needsKind,
 	"spec.targetRef.kind: the cluster does not serve %s of %s yet; the AutoScaler waits for its CRD":                                  needsKind,
-	"spec.targetRef.kind: Deployment %q exists too; before rolling the operator back to a version without kinds, see docs/upgrade.md": needsKind,
+	"spec.targetRef.kind: Deployment %q exists too; before rolling the operator back to a version without kinds, see docs/rollback.md": needsKind,
 	"spec.targetRef.name: %s has persistentVolumeClaimRetentionPolicy.whenScaled: Delete, so every scale-down deletes volumes":        needsKind,
 	"spec.targetRef.name: %s has no %s; the AutoScaler does nothing until that is set":                                                needsKind,
 	"spec.targetRef.name: Flagger keeps %s at 0 between releases and serves from its copy; scale %q instead":                          hasOwner,
