@@ -7,7 +7,6 @@ run:
     - integration
     - perf
     - e2e
-    - release
     - upgrade
     - lifecycle
     - keda
