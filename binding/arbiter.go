@@ -39,7 +39,7 @@ type ArbiterOptions struct {
 	// IsValid reports whether the controller can evaluate an AutoScaler. An invalid one does not
 	// wait for a count, and loses a claim that was never confirmed.
 	IsValid func(a *v1alpha1.AutoScaler) bool
-	// Departed is Managers.Departed, or nil.
+	// Departed is Managers.LastSeen, or nil.
 	Departed func(namespace, target string) *ManagerError
 	// PreviousLeader is nil without leader election.
 	PreviousLeader func() PreviousLeader

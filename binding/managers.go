@@ -17,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	utilcache "k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/client-go/rest"
+	toolscache "k8s.io/client-go/tools/cache"
 	"k8s.io/client-go/tools/pager"
 	"k8s.io/utils/lru"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
@@ -87,6 +88,9 @@ func NewManagers(o ManagersOptions) (*Managers, error) {
 		targets: func(_ context.Context, obj client.Object) ([]string, error) { return IndexHPA(obj), nil },
 		cached:  o.Cached, hasSynced: func() bool { return true },
 	})
+	for _, k := range m.kinds {
+		k.handled = toolscache.NewThreadSafeStore(toolscache.Indexers{}, toolscache.Indices{})
+	}
 	return m, nil
 }
 
@@ -97,6 +101,8 @@ type managerKind struct {
 	newList  func() client.ObjectList
 	// targets returns the workloads that an object scales.
 	targets func(ctx context.Context, obj client.Object) ([]string, error)
+	// handled has the cache's objects as of the last event that departureHandler has received.
+	handled toolscache.ThreadSafeStore
 
 	// cached is nil until there is a cache of the kind.
 	cached    client.Reader

@@ -45,8 +45,8 @@ func latestPredecessor(known *v1alpha1.ManagerReference, seen *ManagerError) *v1
 	return &v1alpha1.ManagerReference{Resource: seen.Resource, Name: seen.Name}
 }
 
-// HasPredecessor reports whether another replica manager has scaled the workload until lately. The watch that feeds
-// Departed can be behind the cache in which that manager is already gone, so the binding's own record counts too.
+// HasPredecessor reports whether another replica manager has scaled the workload until lately. The caller has found
+// that none does now.
 func (a *Arbiter) HasPredecessor(b *v1alpha1.ScaleBinding) bool {
 	hasWaited := b.Spec.TargetUID == "" && b.Spec.Predecessor != nil
 	return hasWaited || a.Departed != nil && a.Departed(b.Namespace, string(keyOf(b))) != nil
@@ -64,6 +64,35 @@ func (m *Managers) Departed(namespace, target string) *ManagerError {
 	return nil
 }
 
+// LastSeen is Departed for a workload of which Find knows no manager. An informer updates its cache before it calls
+// its handlers, so a manager that they still know of has departed too.
+func (m *Managers) LastSeen(namespace, target string) *ManagerError {
+	// A handler records the departure before it drops the object, so one of the two reads finds it.
+	leaving := m.lastHandled(namespace, target)
+	return latestManager(m.Departed(namespace, target), leaving)
+}
+
+// lastHandled returns a manager of the workload according to the events that have been handled so far, or nil.
+func (m *Managers) lastHandled(namespace, target string) *ManagerError {
+	for _, k := range m.kinds {
+		for _, key := range workload.Key(target).Spellings() {
+			// The index is missing until the kind is watched.
+			if found, _ := k.handled.ByIndex(ManagerTarget, namespace+"/"+string(key)); len(found) > 0 {
+				return k.conflict(found[0].(client.Object), target)
+			}
+		}
+	}
+	return nil
+}
+
+// latestManager is latestPredecessor for two managers that were seen. Either may be nil.
+func latestManager(known, seen *ManagerError) *ManagerError {
+	if seen == nil || known != nil && known.Kind != HPAKind && seen.isCreatedHPA() {
+		return known
+	}
+	return seen
+}
+
 // WatchHPAs lets Departed know of HorizontalPodAutoscalers, which are in the manager's cache.
 func (m *Managers) WatchHPAs(ctx context.Context, informers cache.Informers) error {
 	informer, err := informers.GetInformer(ctx, &autoscalingv2.HorizontalPodAutoscaler{}, cache.BlockUntilSynced(false))
@@ -74,25 +103,38 @@ func (m *Managers) WatchHPAs(ctx context.Context, informers cache.Informers) err
 	return err
 }
 
-// departureHandler notes the workloads that an object of a kind stops scaling.
+// departureHandler notes the workloads that an object of a kind stops scaling, and fills the kind's handled objects.
 func (m *Managers) departureHandler(k *managerKind, targets func(client.Object) []string) toolscache.ResourceEventHandler {
+	// This only fails if an earlier attempt to watch the kind has added the index.
+	_ = k.handled.AddIndexers(toolscache.Indexers{ManagerTarget: func(item any) (keys []string, _ error) {
+		obj := item.(client.Object)
+		for _, target := range targets(obj) {
+			keys = append(keys, obj.GetNamespace()+"/"+target)
+		}
+		return keys, nil
+	}})
+	keep := func(obj client.Object) { k.handled.Update(client.ObjectKeyFromObject(obj).String(), obj) }
 	depart := func(obj client.Object, remaining []string) {
 		for _, target := range targets(obj) {
-			known, manager := m.Departed(obj.GetNamespace(), target), k.conflict(obj, target)
-			if slices.Contains(remaining, target) || known != nil && known.Kind != HPAKind && manager.isCreatedHPA() {
-				continue
+			if !slices.Contains(remaining, target) {
+				latest := latestManager(m.Departed(obj.GetNamespace(), target), k.conflict(obj, target))
+				m.departed.Add(types.NamespacedName{Namespace: obj.GetNamespace(), Name: target}, latest, departureRetention)
 			}
-			m.departed.Add(types.NamespacedName{Namespace: obj.GetNamespace(), Name: target}, manager, departureRetention)
 		}
 	}
 	return toolscache.ResourceEventHandlerFuncs{
-		UpdateFunc: func(before, after any) { depart(before.(client.Object), targets(after.(client.Object))) },
+		AddFunc: func(obj any) { keep(obj.(client.Object)) },
+		UpdateFunc: func(before, after any) {
+			depart(before.(client.Object), targets(after.(client.Object)))
+			keep(after.(client.Object))
+		},
 		DeleteFunc: func(last any) {
 			if missed, ok := last.(toolscache.DeletedFinalStateUnknown); ok {
 				last = missed.Obj
 			}
 			if obj, ok := last.(client.Object); ok {
 				depart(obj, nil)
+				k.handled.Delete(client.ObjectKeyFromObject(obj).String())
 			}
 		},
 	}

@@ -78,7 +78,7 @@ func newOperator(restConfig *rest.Config, o *options, cfg *config.Config) (*oper
 	if err := errors.Join(p.addArbiter(), p.addWorkloads()); err != nil {
 		return nil, err
 	}
-	p.arbiter.PreviousLeader, p.arbiter.Departed = leader.previousLeader, p.managers.Departed
+	p.arbiter.PreviousLeader, p.arbiter.Departed = leader.previousLeader, p.managers.LastSeen
 	return p, p.mgr.Add(nonLeaderRunnable(func(ctx context.Context) error { return p.managers.WatchHPAs(ctx, p.mgr.GetCache()) }))
 }
 
