@@ -53,11 +53,14 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager, writers int) error {
 	if err := mgr.Add(r.Telemetry); err != nil {
 		return err
 	}
+	if r.Workloads != nil {
+		r.Workloads.AddObserver(r.lowered)
+	}
 	return ctrl.NewControllerManagedBy(mgr).
 		Named("autoscaler").
 		For(&v1alpha1.AutoScaler{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(&v1alpha1.AutoScaler{}, handler.EnqueueRequestsFromMapFunc(r.byCompetitor), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(workload.Deployment.NewObject(), handler.EnqueueRequestsFromMapFunc(r.byDeployment), builder.WithPredicates(replicasChanged, r.observeDeployments())).
+		Watches(workload.Deployment.NewObject(), handler.EnqueueRequestsFromMapFunc(r.byDeployment), builder.WithPredicates(observeDeployments(r.lowered), replicasChanged)).
 		Watches(&autoscalingv2.HorizontalPodAutoscaler{}, handler.EnqueueRequestsFromMapFunc(r.byHPA), builder.WithPredicates(hpaTargetChanged)).
 		Watches(&v1alpha1.ScaleBinding{}, handler.EnqueueRequestsFromMapFunc(r.byBinding), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		WatchesRawSource(source.Func(r.watchOptionalKinds)).
@@ -72,12 +75,17 @@ var replicasChanged = predicate.Funcs{
 	UpdateFunc: func(e event.UpdateEvent) bool { return workload.Deployment.Changed(e.ObjectOld, e.ObjectNew) },
 }
 
-// observeDeployments drops nothing. As a predicate, it sees an update before the AutoScaler is queued.
-func (r *Reconciler) observeDeployments() predicate.Funcs {
-	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
-		r.lowered.Observe(workload.Deployment, e.ObjectOld, e.ObjectNew)
+// observeDeployments drops nothing. As the first predicate, it sees every version before the AutoScaler is queued.
+func observeDeployments(o workload.Observer) predicate.Funcs {
+	observe := predicate.NewPredicateFuncs(func(obj client.Object) bool {
+		o.Observe(workload.Deployment, obj)
 		return true
-	}}
+	})
+	observe.DeleteFunc = func(e event.DeleteEvent) bool {
+		o.Forget(e.Object.GetNamespace(), workload.Deployment.Key(e.Object.GetName()))
+		return true
+	}
+	return observe
 }
 
 // hpaTargetChanged drops updates of an HPA's status.
@@ -114,7 +122,6 @@ func (r *Reconciler) watchOptionalKinds(ctx context.Context, queue workqueue.Typ
 	}
 	r.Managers.OnChange(changed)
 	if r.Workloads != nil {
-		r.Workloads.OnUpdate(r.lowered.Observe)
 		r.Workloads.OnChange(func(namespace string, key workload.Key) { changed(namespace, string(key)) })
 	}
 	return nil

@@ -38,7 +38,7 @@ type Cache struct {
 	mu        sync.RWMutex
 	watches   map[schema.GroupKind]watch
 	listeners []func(namespace string, key Key)
-	observers []func(kind Kind, before, after client.Object)
+	observers []Observer
 }
 
 // watch is the state of one kind.
@@ -97,12 +97,20 @@ func (c *Cache) OnChange(f func(namespace string, key Key)) {
 	c.listeners = append(c.listeners, f)
 }
 
-// OnUpdate calls f with both versions of a workload other than a Deployment that has [Kind.Changed], before the
-// functions of [Cache.OnChange]. f must neither block nor change them.
-func (c *Cache) OnUpdate(f func(kind Kind, before, after client.Object)) {
+// Observer follows the versions of workloads. It must neither block nor change them.
+type Observer interface {
+	// Observe receives each version, from the first one on.
+	Observe(kind Kind, obj client.Object)
+	// Forget is called when a workload has been deleted.
+	Forget(namespace string, key Key)
+}
+
+// AddObserver shows the workloads other than Deployments to o, before the functions of [Cache.OnChange] are called.
+// It has to precede [Cache.Start] for o to see those that exist already.
+func (c *Cache) AddObserver(o Observer) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.observers = append(c.observers, f)
+	c.observers = append(c.observers, o)
 }
 
 // Changed reports whether an update of a workload calls for a new decision. Ready pods do not: they are
@@ -168,32 +176,37 @@ func (c *Cache) awaitKind(ctx context.Context, kind Kind, objects cache.Cache) {
 }
 
 func (c *Cache) handler(kind Kind) toolscache.ResourceEventHandler {
-	notify := func(obj any) {
-		name, err := toolscache.DeletionHandlingObjectToName(obj)
-		if err != nil {
-			return
-		}
+	// The object is nil after a deletion.
+	report := func(name toolscache.ObjectName, obj client.Object, changed bool) {
 		c.mu.RLock()
-		listeners := c.listeners
+		observers, listeners := c.observers, c.listeners
 		c.mu.RUnlock()
-		for _, f := range listeners {
-			f(name.Namespace, kind.Key(name.Name))
+		for _, o := range observers {
+			if obj == nil {
+				o.Forget(name.Namespace, kind.Key(name.Name))
+			} else {
+				o.Observe(kind, obj)
+			}
+		}
+		if changed {
+			for _, f := range listeners {
+				f(name.Namespace, kind.Key(name.Name))
+			}
 		}
 	}
 	return toolscache.ResourceEventHandlerFuncs{
-		AddFunc: notify, DeleteFunc: notify,
+		AddFunc: func(added any) {
+			obj := added.(client.Object)
+			report(toolscache.MetaObjectToName(obj), obj, true)
+		},
 		UpdateFunc: func(before, after any) {
 			was, is := before.(client.Object), after.(client.Object)
-			if !kind.Changed(was, is) {
-				return
+			report(toolscache.MetaObjectToName(is), is, kind.Changed(was, is))
+		},
+		DeleteFunc: func(last any) {
+			if name, err := toolscache.DeletionHandlingObjectToName(last); err == nil {
+				report(name, nil, true)
 			}
-			c.mu.RLock()
-			observers := c.observers
-			c.mu.RUnlock()
-			for _, f := range observers {
-				f(kind, was, is)
-			}
-			notify(after)
 		},
 	}
 }

@@ -5,8 +5,9 @@
 package lowered
 
 import (
-	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/cache"
+	"sync"
+	"time"
+
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -14,44 +15,90 @@ import (
 	"example.com/platform/autoscale-operator/controller/internal/count"
 )
 
-const (
-	maxWorkloads = 10_000
-	// hpaManager is the field manager of Kubernetes' HPA controller, which may still react to the lowered count.
-	hpaManager = "kube-controller-manager"
-)
+// hpaManager is the field manager of Kubernetes' HPA controller, which may still react to the lowered count.
+const hpaManager = "kube-controller-manager"
 
 // Log has the count that each workload had before a deploy lowered it, for [count.DeployWindow].
-type Log struct{ counts *cache.LRUExpireCache }
+type Log struct {
+	clock clock.PassiveClock
+
+	mu      sync.Mutex
+	entries map[name]entry
+}
+
+type name struct {
+	namespace string
+	key       workload.Key
+}
+
+type entry struct {
+	// last is the version that the watch has reported last. Its object is shared with the cache.
+	last *workload.Workload
+	// before is the count that a deploy lowered at loweredAt, or 0.
+	before    int32
+	loweredAt time.Time
+}
 
 // NewLog returns an empty Log.
 func NewLog(c clock.PassiveClock) *Log {
-	return &Log{counts: cache.NewLRUExpireCacheWithClock(maxWorkloads, c)}
+	return &Log{clock: c, entries: map[name]entry{}}
 }
 
-// Observe takes note of an update of a workload. Any later choice of a count, except an HPA's, supersedes the
-// one that was lowered.
-func (l *Log) Observe(kind workload.Kind, before, after client.Object) {
-	was, err := kind.View(before)
+// Observe takes note of a version of a workload.
+func (l *Log) Observe(kind workload.Kind, obj client.Object) {
+	w, err := kind.View(obj)
 	if err != nil {
 		return
 	}
-	is, err := kind.View(after)
-	if err != nil || is.Replicas == was.Replicas || is.GetUID() != was.GetUID() {
-		return
-	}
-	// The API server's default for a count that left the manifest has no writer.
-	isDefault := is.Replicas == 1 && len(is.Writers()) == 0 && len(was.Writers()) > 0
-	switch uid := is.GetUID(); {
-	case is.Replicas < was.Replicas && (is.SetByUpdate() || isDefault):
-		l.counts.Add(uid, max(was.Replicas, l.Before(uid)), count.DeployWindow)
-	case is.ScaledBy() != hpaManager:
-		l.counts.Remove(uid)
-	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	n := name{w.GetNamespace(), w.Key()}
+	l.entries[n] = l.entries[n].next(w, l.clock.Now())
 }
 
-// Before returns a workload's count before a recent deploy lowered it, or 0 if none has.
-func (l *Log) Before(uid types.UID) int32 {
-	value, _ := l.counts.Get(uid)
-	replicas, _ := value.(int32)
-	return replicas
+// Forget drops a deleted workload.
+func (l *Log) Forget(namespace string, key workload.Key) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	delete(l.entries, name{namespace, key})
+}
+
+// Before returns a workload's count before a recent deploy lowered it, or 0 if none has. The version that is passed
+// counts too, because the watch may not have reported it yet.
+func (l *Log) Before(w *workload.Workload) int32 {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	e, now := l.entries[name{w.GetNamespace(), w.Key()}], l.clock.Now()
+	if e.isOf(w) && w.GetGeneration() < e.last.GetGeneration() {
+		w = e.last
+	}
+	return e.next(w, now).before
+}
+
+func (e entry) isOf(w *workload.Workload) bool { return e.last != nil && e.last.GetUID() == w.GetUID() }
+
+// next returns the entry after another version. Any later choice of a count, except an HPA's, supersedes the one
+// that was lowered.
+func (e entry) next(is *workload.Workload, now time.Time) entry {
+	if !e.isOf(is) {
+		return entry{last: is}
+	}
+	was := e.last
+	e.last = is
+	if now.Sub(e.loweredAt) > count.DeployWindow {
+		e.before = 0
+	}
+	switch {
+	case is.Replicas < was.Replicas && setByDeploy(was, is):
+		e.before, e.loweredAt = max(e.before, was.Replicas), now
+	case is.Replicas != was.Replicas && is.ScaledBy() != hpaManager:
+		e.before = 0
+	}
+	return e
+}
+
+func setByDeploy(was, is *workload.Workload) bool {
+	// The API server's default for a count that left the manifest has no writer.
+	isDefault := is.Replicas == 1 && len(is.Writers()) == 0 && len(was.Writers()) > 0
+	return is.SetByUpdate() || isDefault
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clocktesting "k8s.io/utils/clock/testing"
@@ -19,12 +20,16 @@ type version struct {
 	manager, subresource string
 }
 
-func (v version) deployment() *appsv1.Deployment {
-	d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{UID: "web"}, Spec: appsv1.DeploymentSpec{Replicas: &v.replicas}}
+func (v version) workload(t *testing.T, generation int) *workload.Workload {
+	t.Helper()
+	meta := metav1.ObjectMeta{Namespace: "shop", Name: "web", UID: "web", Generation: int64(generation)}
+	d := &appsv1.Deployment{ObjectMeta: meta, Spec: appsv1.DeploymentSpec{Replicas: &v.replicas}}
 	if v.manager != "" {
 		d.ManagedFields = []metav1.ManagedFieldsEntry{{Manager: v.manager, Subresource: v.subresource, FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:replicas":{}}}`)}}
 	}
-	return d
+	w, err := workload.Deployment.View(d)
+	require.NoError(t, err)
+	return w
 }
 
 func TestLog(t *testing.T) {
@@ -34,26 +39,42 @@ func TestLog(t *testing.T) {
 		versions []version
 		want     int32
 	}{
-		"keeps the count that a deploy has lowered":      {[]version{hpa(6), deploy(1)}, 6},
-		"keeps it if the deploy sets 0":                  {[]version{hpa(6), deploy(0)}, 6},
-		"keeps it if the count has left the manifest":    {[]version{deploy(6), {replicas: 1}}, 6},
-		"keeps it if the HPA reacts before it is gone":   {[]version{hpa(6), deploy(1), hpa(3)}, 6},
-		"keeps the highest count of two deploys":         {[]version{hpa(6), deploy(2), deploy(1)}, 6},
-		"forgets it after kubectl scale":                 {[]version{hpa(6), deploy(1), {2, "kubectl", "scale"}}, 0},
-		"forgets it after a stop":                        {[]version{hpa(6), deploy(1), {replicas: 0}}, 0},
-		"forgets it after a deploy of a higher count":    {[]version{hpa(6), deploy(1), deploy(4)}, 0},
-		"ignores a scale-down":                           {[]version{hpa(6), hpa(2)}, 0},
-		"ignores a scale-down whose writer is not known": {[]version{{replicas: 6}, {replicas: 1}}, 0},
+		"keeps the count that a deploy has lowered":        {[]version{hpa(6), deploy(1)}, 6},
+		"keeps it if the deploy sets 0":                    {[]version{hpa(6), deploy(0)}, 6},
+		"keeps it if the count has left the manifest":      {[]version{deploy(6), {replicas: 1}}, 6},
+		"keeps it if the HPA reacts before it is gone":     {[]version{hpa(6), deploy(1), hpa(3)}, 6},
+		"keeps it through an update that leaves the count": {[]version{hpa(6), deploy(1), deploy(1)}, 6},
+		"keeps the highest count of two deploys":           {[]version{hpa(6), deploy(2), deploy(1)}, 6},
+		"forgets it after kubectl scale":                   {[]version{hpa(6), deploy(1), {2, "kubectl", "scale"}}, 0},
+		"forgets it after a stop":                          {[]version{hpa(6), deploy(1), {replicas: 0}}, 0},
+		"forgets it after a deploy of a higher count":      {[]version{hpa(6), deploy(1), deploy(4)}, 0},
+		"ignores a scale-down":                             {[]version{hpa(6), hpa(2)}, 0},
+		"ignores a scale-down whose writer is not known":   {[]version{{replicas: 6}, {replicas: 1}}, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			clock := clocktesting.NewFakePassiveClock(time.Unix(0, 0))
 			log := NewLog(clock)
-			for i, v := range tc.versions[1:] {
-				log.Observe(workload.Deployment, tc.versions[i].deployment(), v.deployment())
+			last := len(tc.versions) - 1
+			for i, v := range tc.versions[:last] {
+				log.Observe(workload.Deployment, v.workload(t, i).Object)
 			}
-			assert.Equal(t, tc.want, log.Before("web"))
+			outdated, current := tc.versions[last-1].workload(t, last-1), tc.versions[last].workload(t, last)
+			assert.Equal(t, tc.want, log.Before(current), "the watch is behind the caller")
+			log.Observe(workload.Deployment, current.Object)
+			assert.Equal(t, tc.want, log.Before(current))
+			assert.Equal(t, tc.want, log.Before(outdated), "the watch is ahead of the caller")
 			clock.SetTime(clock.Now().Add(count.DeployWindow + time.Second))
-			assert.Zero(t, log.Before("web"), "an old deploy")
+			assert.Zero(t, log.Before(current), "an old deploy")
 		})
 	}
+
+	t.Run("keeps nothing of a deleted workload", func(t *testing.T) {
+		log := NewLog(clocktesting.NewFakePassiveClock(time.Unix(0, 0)))
+		log.Observe(workload.Deployment, hpa(6).workload(t, 1).Object)
+		successor := deploy(1).workload(t, 1)
+		successor.SetUID("successor")
+		assert.Zero(t, log.Before(successor))
+		log.Forget("shop", successor.Key())
+		assert.Empty(t, log.entries)
+	})
 }

@@ -9,6 +9,7 @@ import (
 	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/controller/internal/apierror"
 	"example.com/platform/autoscale-operator/controller/internal/count"
+	"example.com/platform/autoscale-operator/controller/internal/retry"
 	"example.com/platform/autoscale-operator/controller/internal/stored"
 )
 
@@ -25,6 +26,8 @@ func (o *Owner) Claim(ctx context.Context, f count.Facts, contention *v1alpha1.C
 	switch {
 	case errors.As(err, &early):
 		return c, early.Wait, nil
+	case errors.Is(err, errCacheBehind):
+		return c, retry.Soon, nil
 	case errors.As(err, &manager) && c.Binding != nil:
 		if err := o.record(ctx, &c, f.RecordWhileYielding(manager, contention)); err != nil {
 			return c, 0, err
@@ -75,7 +78,9 @@ func (o *Owner) confirm(ctx context.Context, f *count.Facts, contention *v1alpha
 		return err
 	}
 	if f.TakesOver() && o.Arbiter.HasPredecessor(c.Binding) {
-		c.Inherited = o.Lowered(f.Target.UID)
+		if c.Inherited, err = o.inheritedCount(ctx, f); err != nil {
+			return err
+		}
 		c.Zero = count.WhoseZero(f.AutoScaler, &f.Target, recorded, c.Inherited)
 	}
 	defer o.Locks.Lock(f.Target.BindingName())()
@@ -90,6 +95,21 @@ func (o *Owner) confirm(ctx context.Context, f *count.Facts, contention *v1alpha
 		c.Binding = confirmed
 	}
 	return err
+}
+
+var errCacheBehind = errors.New("the cache has yet to see the workload's count")
+
+// inheritedCount returns the count that the predecessor had set before a deploy lowered it, or 0. A takeover
+// happens only once, so it must not go ahead with a count from before that deploy.
+func (o *Owner) inheritedCount(ctx context.Context, f *count.Facts) (int32, error) {
+	live, err := WorkloadOf(ctx, o.Arbiter.Live, o.Kinds, f.Claim.Binding)
+	if err != nil {
+		return 0, err
+	}
+	if live == nil || live.Kind.Changed(f.Target.Object.Object, live.Object) {
+		return 0, errCacheBehind
+	}
+	return o.Lowered(live), nil
 }
 
 // ownBinding returns the ScaleBinding that names this AutoScaler, and claims it if none does.

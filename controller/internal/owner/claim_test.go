@@ -10,7 +10,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/types"
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
@@ -41,6 +40,7 @@ func waitsBehind(t *testing.T) *waiting {
 	t.Helper()
 	scheme := runtime.NewScheme()
 	require.NoError(t, v1alpha1.AddToScheme(scheme))
+	require.NoError(t, workload.AddToScheme(scheme))
 	asks := func(name string) *v1alpha1.AutoScaler {
 		return builders.MakeAutoScaler("ns", name).UID("uid-of-" + name).Target("web").ClaimPolicy(v1alpha1.ClaimWait).Obj()
 	}
@@ -124,10 +124,11 @@ func TestATakeoverInheritsTheCountBeforeTheWatchHasSeenTheHPAGo(t *testing.T) {
 	}
 	w.Managers, w.Arbiter.Managers, w.Locks = noManagers{}, noManagers{}, &keylock.Locks{}
 	w.Arbiter.Departed = func(string, string) *binding.ManagerError { return nil }
-	w.Lowered = func(types.UID) int32 { return 6 }
+	w.Lowered = func(*workload.Workload) int32 { return 6 }
 	f := count.Facts{Now: noon, AutoScaler: w.waiter, Target: target.Of(w.waiter)}
-	d, err := workload.Deployment.View(&appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{UID: "d"}, Spec: appsv1.DeploymentSpec{Replicas: new(int32(1))}})
+	d, err := workload.Deployment.View(&appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "web", UID: "d"}, Spec: appsv1.DeploymentSpec{Replicas: new(int32(1))}})
 	require.NoError(t, err)
+	require.NoError(t, w.live.Create(t.Context(), d.Object))
 	f.Target.Object, f.Target.UID, f.Target.Replicas = d, "d", 1
 
 	claim, _, err := w.Claim(t.Context(), f, nil)

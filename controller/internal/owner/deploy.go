@@ -55,7 +55,7 @@ func (o *Owner) undoStaleZero(ctx context.Context, b *v1alpha1.ScaleBinding) err
 		return err
 	}
 	if _, mayBeCopy := count.DeployedZero(w); mayBeCopy {
-		if _, err := o.wake(ctx, b, o.Lowered(w.GetUID())); err != nil {
+		if _, err := o.wake(ctx, b, o.Lowered(w)); err != nil {
 			return err
 		}
 	}

@@ -15,7 +15,6 @@ import (
 	"context"
 	"time"
 
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -48,7 +47,7 @@ type Owner struct {
 	// Locks keep a scale write and a change of the owner of the same workload apart.
 	Locks *keylock.Locks
 	// Lowered returns a workload's count before a recent deploy lowered it, or 0.
-	Lowered func(types.UID) int32
+	Lowered func(*workload.Workload) int32
 	// BeforeRelease is called with an abandoned binding, under its lock.
 	BeforeRelease func(context.Context, *v1alpha1.ScaleBinding)
 }
