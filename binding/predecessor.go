@@ -64,8 +64,8 @@ func (m *Managers) Departed(namespace, target string) *ManagerError {
 	return nil
 }
 
-// LastSeen is Departed for a workload of which Find knows no manager. An informer updates its cache before it calls
-// its handlers, so a manager that they still know of has departed too.
+// LastSeen returns the manager that last scaled a workload, or nil. Call it after Find has found none. Unlike Departed,
+// it includes a manager that has left the cache although the informer's handlers have not heard of that yet.
 func (m *Managers) LastSeen(namespace, target string) *ManagerError {
 	// A handler records the departure before it drops the object, so one of the two reads finds it.
 	leaving := m.lastHandled(namespace, target)
@@ -85,7 +85,7 @@ func (m *Managers) lastHandled(namespace, target string) *ManagerError {
 	return nil
 }
 
-// latestManager is latestPredecessor for two managers that were seen. Either may be nil.
+// latestManager prefers the manager that was just seen, with the same exception as latestPredecessor. Either may be nil.
 func latestManager(known, seen *ManagerError) *ManagerError {
 	if seen == nil || known != nil && known.Kind != HPAKind && seen.isCreatedHPA() {
 		return known

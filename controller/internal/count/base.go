@@ -28,7 +28,9 @@ func (s *State) Owned(f *Facts, maxReplicas int32) int32 {
 	owned, inCharge := s.held.toRestore()
 	_, sameWorkload := s.held.lastSeen(f.Target.UID)
 	recreated := f.Now.Sub(f.Target.Created) <= recreationWindow
-	if !inCharge || !f.InCharge() || f.Stored.MayHaveBeenInactive || !sameWorkload && !recreated {
+	// An inherited count comes from this evaluation, so it does not matter what the last one has missed.
+	mayBeOutdated := f.Stored.MayHaveBeenInactive && f.Claim.Inherited <= f.Target.Replicas
+	if !inCharge || !f.InCharge() || mayBeOutdated || !sameWorkload && !recreated {
 		return f.Target.Replicas
 	}
 	return max(f.Target.Replicas, min(owned, maxReplicas))
@@ -40,9 +42,13 @@ func (f *Facts) TakesOver() bool {
 	return !heldBefore && !f.Paused()
 }
 
-// Inherit makes the predecessor's count the one to restore.
+// Inherit makes the predecessor's count the one to restore. It does so even if the workload still has that count,
+// because the deploy may lower it before the guard has closed.
 func (s *State) Inherit(f *Facts) {
-	if f.InCharge() && f.Claim.Inherited > f.Target.Replicas {
+	if !f.InCharge() || f.Claim.Inherited == 0 {
+		return
+	}
+	if _, known := s.held.toRestore(); !known || f.Claim.Inherited > f.Target.Replicas {
 		s.held.observed(Count{Target: f.Target.UID, Replicas: f.Target.Replicas}, f.Claim.Inherited)
 	}
 }

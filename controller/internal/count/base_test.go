@@ -66,6 +66,41 @@ func TestTheCountThatAnAutoScalerHadIsRestored(t *testing.T) {
 	}
 }
 
+func TestInherit(t *testing.T) {
+	for name, tc := range map[string]struct {
+		change func(e *fixture)
+		want   int32
+	}{
+		"restores the predecessor's count":                   {func(*fixture) {}, 6},
+		"stays within the maximum":                           {func(e *fixture) { e.Claim.Inherited = 40 }, 25},
+		"restores it although the spec has just been edited": {func(e *fixture) { e.AutoScaler.Generation = 2 }, 6},
+		"leaves the count alone during a pause":              {func(e *fixture) { e.AutoScaler.Spec.Paused = true }, 3},
+	} {
+		t.Run(name, func(t *testing.T) {
+			e := charged()
+			e.state, e.Claim.Inherited = &State{}, 6
+			tc.change(e)
+			e.state.Inherit(e.facts())
+			assert.Equal(t, tc.want, e.state.Owned(e.facts(), 25))
+		})
+	}
+
+	t.Run("restores a count that is lowered between the takeover and the first decision", func(t *testing.T) {
+		e := charged()
+		e.state, e.Claim.Inherited, e.Target.Replicas = &State{}, 6, 6
+		e.state.Inherit(e.facts())
+		e.Claim.Inherited, e.Target.Replicas = 0, 1
+		assert.EqualValues(t, 6, e.state.Owned(e.facts(), 25))
+	})
+
+	t.Run("keeps a higher count that is to be restored already", func(t *testing.T) {
+		e := charged()
+		e.Claim.Inherited = e.Target.Replicas
+		e.state.Inherit(e.facts())
+		assert.EqualValues(t, 20, e.state.Owned(e.facts(), 25))
+	})
+}
+
 func TestAfterARestartTheCountForTheNextDeploymentIsKnown(t *testing.T) {
 	a := builders.MakeAutoScaler("production", "web").Obj()
 	a.Status.DesiredReplicas = ptr.To[int32](20)

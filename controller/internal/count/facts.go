@@ -44,7 +44,7 @@ type Claim struct {
 	ManagersUnknown error
 	// Zero says whose a count of 0 is, which only the binding can tell.
 	Zero ZeroKind
-	// Inherited is the count that a replica manager had set before the deploy that replaced it lowered that. It is
+	// Inherited is the count that a replica manager had set, which the deploy that replaced it may have lowered. It is
 	// 0 except at the takeover.
 	Inherited int32
 }

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"time"
 
+	"sigs.k8s.io/controller-runtime/pkg/log"
+
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/controller/internal/apierror"
@@ -27,6 +29,7 @@ func (o *Owner) Claim(ctx context.Context, f count.Facts, contention *v1alpha1.C
 	case errors.As(err, &early):
 		return c, early.Wait, nil
 	case errors.Is(err, errCacheBehind):
+		log.FromContext(ctx).Info("the takeover waits", "why", err.Error())
 		return c, retry.Soon, nil
 	case errors.As(err, &manager) && c.Binding != nil:
 		if err := o.record(ctx, &c, f.RecordWhileYielding(manager, contention)); err != nil {
@@ -99,9 +102,11 @@ func (o *Owner) confirm(ctx context.Context, f *count.Facts, contention *v1alpha
 
 var errCacheBehind = errors.New("the cache has yet to see the workload's count")
 
-// inheritedCount returns the count that the predecessor had set before a deploy lowered it, or 0. A takeover
-// happens only once, so it must not go ahead with a count from before that deploy.
+// inheritedCount returns the count that the predecessor had set, even if a deploy has lowered it. The cache must have
+// seen that deploy, because after the takeover its 0 would be a stop.
 func (o *Owner) inheritedCount(ctx context.Context, f *count.Facts) (int32, error) {
+	ctx, cancel := context.WithTimeout(ctx, claimDeadline)
+	defer cancel()
 	live, err := WorkloadOf(ctx, o.Arbiter.Live, o.Kinds, f.Claim.Binding)
 	if err != nil {
 		return 0, err
@@ -109,7 +114,7 @@ func (o *Owner) inheritedCount(ctx context.Context, f *count.Facts) (int32, erro
 	if live == nil || live.Kind.Changed(f.Target.Object.Object, live.Object) {
 		return 0, errCacheBehind
 	}
-	return o.Lowered(live), nil
+	return max(live.Replicas, o.Lowered(live)), nil
 }
 
 // ownBinding returns the ScaleBinding that names this AutoScaler, and claims it if none does.

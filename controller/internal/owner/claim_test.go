@@ -136,6 +136,12 @@ func TestATakeoverInheritsTheCountBeforeTheWatchHasSeenTheHPAGo(t *testing.T) {
 	require.NoError(t, err)
 	require.NotNil(t, claim.Ownership)
 	assert.EqualValues(t, 6, claim.Inherited)
+
+	w.Client, w.Lowered = w.live, func(*workload.Workload) int32 { return 0 }
+	w.Arbiter.Departed = func(string, string) *binding.ManagerError { return &binding.ManagerError{} }
+	claim, _, err = w.Claim(t.Context(), f, nil)
+	require.NoError(t, err)
+	assert.EqualValues(t, 1, claim.Inherited, "the count as it is, if no deploy has lowered it")
 }
 
 func TestABindingFreedWithoutARecordStillBelongsToItsLastOwner(t *testing.T) {
