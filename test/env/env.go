@@ -141,6 +141,9 @@ type Env struct {
 	installation *install.Installation
 	running      *Replica
 	audit        *auditLog
+	// probes installs the policies of AwaitScaleGuards when it is first called.
+	probes    sync.Once
+	probesErr error
 }
 
 var (

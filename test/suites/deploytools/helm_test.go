@@ -167,8 +167,8 @@ func (r *release) exists(obj client.Object, name string) bool {
 	return !apierrors.IsNotFound(err)
 }
 
-// awaitHeldBy waits until the AutoScaler holds the binding with this guard state and the ScaleGuard
-// agrees.
+// awaitHeldBy waits until the AutoScaler holds the binding with this guard state, and the API server
+// enforces that.
 func (r *release) awaitHeldBy(name string, guard v1alpha1.GuardState) *v1alpha1.ScaleBinding {
 	r.Helper()
 	require.Eventually(r, func() bool {
@@ -176,7 +176,15 @@ func (r *release) awaitHeldBy(name string, guard v1alpha1.GuardState) *v1alpha1.
 		return !b.Free() && b.Spec.OwnerRef.Name == name && b.Status.Phase == v1alpha1.PhaseHeld &&
 			b.Spec.Guard == guard && (r.guardHolder() == name) == (guard == v1alpha1.GuardClosed)
 	}, waitTimeout, 50*time.Millisecond, "waiting for %s to hold the Deployment with guard %s", name, guard)
+	r.AwaitScaleGuards(r.T, r.namespace)
 	return r.binding()
+}
+
+// awaitReleased waits until the binding is free, and the API server no longer guards the count.
+func (r *release) awaitReleased() {
+	r.Helper()
+	require.Eventually(r, func() bool { return r.binding().Free() && r.guardHolder() == "" }, waitTimeout, 50*time.Millisecond, "released")
+	r.AwaitScaleGuards(r.T, r.namespace)
 }
 
 // guardHolder returns the holder according to the namespace's ScaleGuards.

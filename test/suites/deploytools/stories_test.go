@@ -131,7 +131,7 @@ func (r *release) rollBackToHPA() {
 
 	require.NoError(r, err)
 	assert.True(r, r.exists(&autoscalingv2.HorizontalPodAutoscaler{}, "web"))
-	require.Eventually(r, func() bool { return r.binding().Free() && r.guardHolder() == "" }, waitTimeout, 50*time.Millisecond, "released")
+	r.awaitReleased()
 	assert.Equal(r, int32(demanded), r.replicas())
 	assert.Equal(r, writes, r.scaleWrites(), "the rollback must not scale")
 }

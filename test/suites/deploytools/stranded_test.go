@@ -36,6 +36,7 @@ func (r *release) awaitGuardEntry(entry string) {
 		var guard v1alpha1.ScaleGuard
 		return r.exists(&guard, "guard") && strings.Contains(guard.Spec.Held, entry)
 	}, waitTimeout, 50*time.Millisecond, "waiting for the entry %s", entry)
+	r.AwaitScaleGuards(r.T, r.namespace)
 }
 
 func idleRollbackToHPA(r *release) {

@@ -17,7 +17,6 @@ import (
 	"github.com/fluxcd/cli-utils/pkg/kstatus/status"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	admissionv1 "k8s.io/api/admissionregistration/v1"
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -160,7 +159,7 @@ func toggleAutoscaling(r *release) {
 	if r.preserves {
 		require.Equal(r, int32(demanded), r.replicas(), "autoscaling is switched off")
 	}
-	require.Eventually(r, func() bool { return r.binding().Free() && r.guardHolder() == "" }, waitTimeout, 50*time.Millisecond, "released")
+	r.awaitReleased()
 	r.deploy(image("3"), "replicas=3")
 	r.requireReleased("3", 3)
 	r.deploy()
@@ -227,6 +226,7 @@ func withoutOperator(r *release) {
 	r.deploy(image("5"), withAutoScaler, withReplicas)
 	require.Equal(r, "example.com/web:5", r.image())
 	r.kubectl(nil, "delete", "scaleguards", "--all")
+	r.AwaitScaleGuards(r.T, r.namespace)
 	r.scaleByHand(5)
 	r.deploy()
 	r.requireDeleted()
@@ -261,9 +261,7 @@ func TestEachToolReleasesWhatAnAutoScalerHolds(t *testing.T) {
 	for version, options := range versions {
 		t.Run("Kubernetes "+version, func(t *testing.T) {
 			e := env.New(t, append(options, env.Own(), env.Webhooks(), env.Guard(), env.Nodes(1, 0))...)
-			_, err := e.Client.RESTMapper().RESTMapping(admissionv1.SchemeGroupVersion.WithKind("MutatingAdmissionPolicy").GroupKind(), "v1")
-			preserves := err == nil
-			require.True(t, preserves || meta.IsNoMatchError(err), "%v", err)
+			preserves := e.CanMutate(t)
 			metrics := fixture.NewMetricServer(t)
 			metrics.Value(demanded * 100)
 			operator := e.StartOperator(t, env.OperatorOptions{Config: fmt.Sprintf("endpoints: [{name: main, url: %q}]", metrics.URL())})

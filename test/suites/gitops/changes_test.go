@@ -61,5 +61,5 @@ func (s *service) deployDryRun() {
 	r := s.current
 	r.dryRun = true
 	s.deploy(r)
-	s.await("the guard is open", func() bool { return !s.guardClosed() })
+	s.awaitGuard("the guard is open", func() bool { return !s.guardClosed() })
 }

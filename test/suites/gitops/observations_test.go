@@ -43,6 +43,13 @@ func (s *service) await(what string, condition func() bool) {
 	}
 }
 
+// awaitGuard waits for a condition of the stored ScaleGuard, and then until the API server enforces it.
+func (s *service) awaitGuard(what string, condition func() bool) {
+	s.Helper()
+	s.await(what, condition)
+	s.bed.AwaitScaleGuards(s.T, s.namespace)
+}
+
 // latest returns the current count and when it was set. The count is -1 while there is no Deployment.
 func (s *service) latest() observation {
 	timeline := s.bed.observer.timeline(s.namespace)

@@ -49,7 +49,7 @@ var (
 		s.awaitScaling()
 		s.stop()
 		s.awaitReason(v1alpha1.ReasonTargetAtZero)
-		s.await("the guard is open", func() bool { return !s.guardClosed() })
+		s.awaitGuard("the guard is open", func() bool { return !s.guardClosed() })
 	}}
 	waiting = &state{name: "waiting", count: demanded, release: besideHPA(), load: demanded, enter: func(s *service) {
 		s.awaitHPA()
@@ -75,7 +75,7 @@ func besideHPA() release {
 func (s *service) awaitScaling() {
 	s.Helper()
 	s.awaitCount(demanded)
-	s.await("the guard is closed", s.guardClosed)
+	s.awaitGuard("the guard is closed", s.guardClosed)
 	s.awaitRollout()
 }
 
@@ -83,7 +83,7 @@ func (s *service) awaitIdle() {
 	s.Helper()
 	s.awaitCount(0)
 	s.awaitReason(v1alpha1.ReasonIdle)
-	s.await("the guard knows that the workload is idle", func() bool { return strings.Contains(s.guard(), workload+"@idle") })
+	s.awaitGuard("the guard knows that the workload is idle", func() bool { return strings.Contains(s.guard(), workload+"@idle") })
 }
 
 // awaitHPA lets the HPA scale the service. The AutoScaler sees a lower load, so it can only arrive at the

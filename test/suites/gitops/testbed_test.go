@@ -13,8 +13,6 @@ import (
 	"github.com/go-logr/logr"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	admissionv1 "k8s.io/api/admissionregistration/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
@@ -59,13 +57,12 @@ func newTestbed(t *testing.T, options ...env.Option) *testbed {
 	log.SetLogger(logr.Discard())
 	e := env.New(t, append(options, env.Own(), env.Webhooks(), env.Guard(), env.NoAuditLog(), env.Controllers(),
 		env.ControllerFlags("--drop-events", "--horizontal-pod-autoscaler-sync-period=5s"))...)
-	_, err := e.Client.RESTMapper().RESTMapping(admissionv1.SchemeGroupVersion.WithKind("MutatingAdmissionPolicy").GroupKind(), "v1")
-	require.True(t, err == nil || meta.IsNoMatchError(err), "%v", err)
 	b := &testbed{
-		Env: e, t: t, preserves: err == nil,
+		Env: e, t: t, preserves: e.CanMutate(t),
 		loads: startLoads(t, e), pods: startPods(t, e), traffic: startTraffic(t, e), observer: startObserver(t, e),
 		chart: writeChart(t), plugin: env.Plugin(t), deploySlots: make(chan struct{}, concurrentDeploys),
 	}
+	var err error
 	b.programs, err = binaries.Build(t.Context(), os.Stderr, binaries.Helm3, binaries.Helm4, binaries.Kubectl)
 	require.NoError(t, err)
 	e.StartOperator(t, env.OperatorOptions{Config: fmt.Sprintf("endpoints: [{name: main, url: %q}]", b.loads.prometheus.URL())})

@@ -81,6 +81,7 @@ func (g *guarded) entry(rest string) string {
 func (g *guarded) holdWith(others ...string) {
 	g.Helper()
 	g.create(g.scaleGuard("guard", append(others, g.entry("=scaler"))...))
+	environment.AwaitScaleGuards(g, g.namespace)
 	u := g.as(deployer)
 	require.Eventually(g, func() bool {
 		return apierrors.IsForbidden(u.Create(g.Context(), g.hpa("probe"), client.DryRunAll))
@@ -173,7 +174,7 @@ func guardKinds(t *testing.T, values string) {
 	newHarness(t).enforce(policies(t, strings.TrimSuffix(poolValues+","+values, ",")))
 	require.NoError(t, kinds.InstallCRDs(t.Context(), environment.Config))
 	require.NoError(t, install.ApplyPolicies(t.Context(), environment.Config, decodeObjects(t, poolCRD)))
-	if values != "" || !canPreserve() {
+	if values != "" || !environment.CanMutate(t) {
 		return
 	}
 	// The API server cannot mutate a new kind until it has loaded its schema, which it does every five seconds.
@@ -221,13 +222,14 @@ func TestGuardOfKinds(t *testing.T) {
 		g.holdWith(g.entry("@woken"))
 		u := g.as(deployer)
 		require.NoError(g, g.setCount(u, "0"))
-		assert.Equal(g, canPreserve(), g.count() == 3)
+		assert.Equal(g, environment.CanMutate(g), g.count() == 3)
 		assert.Contains(g, strings.Join(u.Warnings(), "\n"), "To stop it, run: kubectl")
 	})
 
-	for entry, keeps := range map[string]bool{"@open": false, "@keep": canPreserve()} {
+	for entry, keeps := range map[string]bool{"@open": false, "@keep": environment.CanMutate(t)} {
 		eachKind(t, "warns of a lower count during a pause with the entry "+entry, func(g *guarded) {
 			g.create(g.object(9), g.scaleGuard("guard", g.entry(entry)))
+			environment.AwaitScaleGuards(g, g.namespace)
 			u, probe := g.as(deployer), g.object(2)
 			require.Eventually(g, func() bool {
 				return u.Apply(g.Context(), client.ApplyConfigurationFromUnstructured(probe.DeepCopy()), client.FieldOwner("probe"), client.ForceOwnership, client.DryRunAll) == nil &&
@@ -269,7 +271,7 @@ func TestGuardOfKinds(t *testing.T) {
 		g.holdWith(g.entry("@ignoreZero"))
 		u := g.as(deployer)
 		require.NoError(g, g.setCount(u, "0"))
-		assert.Equal(g, canPreserve(), g.count() == 3)
+		assert.Equal(g, environment.CanMutate(g), g.count() == 3)
 		assert.Contains(g, strings.Join(u.Warnings(), "\n"), "To stop it, run: kubectl")
 		require.NoError(g, g.scale(g.as(env.OperatorUser), 2))
 		require.NoError(g, g.scale(u, 0))
@@ -313,7 +315,7 @@ func TestGuardOfKinds(t *testing.T) {
 		u := g.as(person)
 		assert.ErrorContains(t, g.scale(u, 9), g.holds())
 		require.NoError(t, g.setCount(u, "9"))
-		assert.Equal(t, canPreserve(), g.count() == 3)
+		assert.Equal(t, environment.CanMutate(t), g.count() == 3)
 		assert.Contains(t, strings.Join(u.Warnings(), "\n"), g.holds())
 	})
 
@@ -342,7 +344,7 @@ func TestGuardOfKinds(t *testing.T) {
 		}, waitTimeout, waitInterval)
 	})
 
-	if canPreserve() {
+	if environment.CanMutate(t) {
 		testPreservedCounts(t)
 	} else {
 		testAdmittedCounts(t)
@@ -541,7 +543,8 @@ func TestGuardWithTheStatefulSetController(t *testing.T) {
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "guard"},
 		Spec:       v1alpha1.ScaleGuardSpec{Count: 1, Held: "/StatefulSet.apps:web=web/StatefulSet.apps:web@idle/"},
 	}))
-	require.Eventually(t, func() bool { return apierrors.IsForbidden(scaleAs(u, 9, client.DryRunAll)) }, waitTimeout, waitInterval)
+	e.AwaitScaleGuards(t, namespace)
+	require.True(t, apierrors.IsForbidden(scaleAs(u, 9, client.DryRunAll)))
 
 	t.Run("a deploy replaces all pods that the operator asked for", func(t *testing.T) {
 		require.NoError(t, scaleAs(operator, 3))

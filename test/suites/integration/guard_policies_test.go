@@ -14,7 +14,6 @@ import (
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -39,18 +38,13 @@ func isPolicy(o *unstructured.Unstructured) bool {
 	return o.GetLabels()["app.kubernetes.io/component"] == "guard"
 }
 
-// canPreserve reports whether the API server has MutatingAdmissionPolicies.
-func canPreserve() bool {
-	_, err := admin.RESTMapper().RESTMapping(schema.GroupKind{Group: "admissionregistration.k8s.io", Kind: "MutatingAdmissionPolicy"}, "v1")
-	return err == nil
-}
-
 // policies renders the environment's admission policies with these additional values.
-func policies(t require.TestingT, settings string) []*unstructured.Unstructured {
+func policies(t *testing.T, settings string) []*unstructured.Unstructured {
+	t.Helper()
 	values := kinds.Values()
 	require.NoError(t, strvals.ParseInto(settings, values))
 	var release chart.Release
-	if !canPreserve() {
+	if !environment.CanMutate(t) {
 		release.KubeVersion = chart.OldestKubernetes
 	}
 	all, err := chart.Render(release, values)
@@ -61,7 +55,7 @@ func policies(t require.TestingT, settings string) []*unstructured.Unstructured 
 // enforce replaces the guard's policies until the test ends.
 func (h *harness) enforce(wanted []*unstructured.Unstructured) {
 	h.Helper()
-	usual := policies(h, "")
+	usual := policies(h.T, "")
 	replace := func(ctx context.Context, old, wanted []*unstructured.Unstructured) {
 		for _, o := range old {
 			if !slices.ContainsFunc(wanted, func(w *unstructured.Unstructured) bool {
@@ -167,6 +161,8 @@ func TestFC37_WithoutItsParameterKindTheGuardStopsNothing(t *testing.T) {
 
 	require.NoError(t, install.ApplyPolicies(t.Context(), environment.Config, deleted))
 	later.hold("guard", "web=web")
+	require.NoError(t, later.patch(later.as(deployer), `{"spec":{"replicas":9}}`))
+	assert.Equal(t, int32(3), later.replicas(), "the guard works again once its kind is back")
 }
 
 func TestAnExpressionThatErrsStopsNothing(t *testing.T) {

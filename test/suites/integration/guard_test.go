@@ -81,11 +81,9 @@ func (h *harness) hold(guard string, entries ...string) {
 // awaitGuard waits until the guard of a Deployment is closed, or open.
 func (h *harness) awaitGuard(deployment string, closed bool) {
 	h.Helper()
-	u := h.as(deployer)
-	require.EventuallyWithT(h, func(c *assert.CollectT) {
-		err := scale(h, u, deployment, 97, client.DryRunAll)
-		assert.Equal(c, closed, apierrors.IsForbidden(err), "%v", err)
-	}, waitTimeout, waitInterval)
+	environment.AwaitScaleGuards(h, h.namespace)
+	err := scale(h, h.as(deployer), deployment, 97, client.DryRunAll)
+	require.Equal(h, closed, apierrors.IsForbidden(err), "%v", err)
 }
 
 // held returns a harness where the AutoScaler "scaler" holds the Deployment "web" at 3 replicas.

@@ -46,10 +46,8 @@ func (h *harness) closeGuard() {
 	r := controller.GuardReconciler{Client: admin, Clock: h.clock}
 	_, err := r.Reconcile(h.Context(), ctrl.Request{NamespacedName: client.ObjectKey{Name: h.namespace}})
 	require.NoError(h, err)
-	u := h.as(deployer)
-	require.Eventually(h, func() bool {
-		return u.Create(h.Context(), builders.HPA(h.namespace, "probe", "web"), client.DryRunAll) != nil
-	}, waitTimeout, waitInterval)
+	environment.AwaitScaleGuards(h, h.namespace)
+	require.Error(h, h.as(deployer).Create(h.Context(), builders.HPA(h.namespace, "probe", "web"), client.DryRunAll))
 }
 
 func TestLeavingAnIdleWorkload(t *testing.T) {
@@ -343,7 +341,7 @@ func TestIgnoreManifestZero(t *testing.T) {
 			output, err := h.applyManifest(0, flags...)
 			require.NoError(t, err, output)
 			assert.Contains(t, output, "kubectl -n "+h.namespace+" scale deployments.apps/web --replicas=0")
-			assert.Equal(t, canPreserve(), h.replicas() == 3)
+			assert.Equal(t, environment.CanMutate(t), h.replicas() == 3)
 			h.poll()
 			assert.Equal(t, int32(3), h.replicas())
 		})
