@@ -132,6 +132,23 @@ func TestFC15_WindowsAreWholeSecondsWithinBounds(t *testing.T) {
 	}
 }
 
+// A marker cannot refer to a constant, so each of these defaults is written twice.
+func TestSchemaDefaults(t *testing.T) {
+	h := newHarness(t, withoutWebhooks)
+	t.Run("of an AutoScaler equal the constants", func(t *testing.T) {
+		a := toUnstructured(t, h.autoscaler().Obj(), func(spec map[string]any) { delete(spec, "minReplicas") })
+		require.NoError(t, admin.Create(t.Context(), a, client.DryRunAll))
+		assert.Subset(t, a.Object["spec"], map[string]any{"minReplicas": int64(v1alpha1.DefaultMinReplicas)})
+	})
+	t.Run("of a MetricProfile equal the constants", func(t *testing.T) {
+		p := builders.MakeMetricProfile("defaults").Obj()
+		p.Spec.TimeoutSeconds, p.Spec.MaxRangeSeconds = 0, 0
+		require.NoError(t, admin.Create(t.Context(), p, client.DryRunAll))
+		assert.EqualValues(t, v1alpha1.DefaultTimeoutSeconds, p.Spec.TimeoutSeconds)
+		assert.EqualValues(t, v1alpha1.DefaultMaxRangeSeconds, p.Spec.MaxRangeSeconds)
+	})
+}
+
 func TestTheSchemaKeepsABindingWhatItIs(t *testing.T) {
 	h := bound(t)
 	for want, change := range map[string]func(b *v1alpha1.ScaleBinding){
