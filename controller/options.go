@@ -77,7 +77,7 @@ func workloadsOr(workloads *workload.Cache, kinds workload.Kinds, c client.Reade
 func (r *Reconciler) owner() *owner.Owner {
 	return &owner.Owner{
 		Client: r.Client, Arbiter: r.Arbiter, Managers: r.Managers, Kinds: r.Kinds, Workloads: workloadsOr(r.Workloads, r.Kinds, r.Client),
-		Events: r.Events, Limits: r.Limits, Clock: r.Clock, Locks: &r.workloadLocks, Lowered: r.lowered.Before, BeforeRelease: r.restoreMarks,
+		Events: r.Events, Limits: r.Limits, Clock: r.Clock, Locks: &r.workloadLocks, Lowered: r.lowered, BeforeRelease: r.restoreMarks,
 	}
 }
 

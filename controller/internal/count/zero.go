@@ -3,10 +3,8 @@ package count
 import (
 	"k8s.io/utils/ptr"
 
-	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/controller/internal/stored"
-	"example.com/platform/autoscale-operator/controller/internal/target"
 )
 
 // ZeroKind says whose a count of 0 is.
@@ -33,6 +31,8 @@ type zeroFacts struct {
 	timedPause bool
 	// fromUpdate is set if the 0 came with an update of the workload, such as a deploy.
 	fromUpdate bool
+	// scaledToZero is set if the 0 was seen to come through /scale, so that any update has only repeated it.
+	scaledToZero bool
 	// expected is set if an update's 0 is probably no stop: the workload was just woken, or the update is
 	// part of the deploy that replaced its replica manager.
 	expected bool
@@ -43,12 +43,14 @@ type zeroFacts struct {
 }
 
 func (f zeroFacts) kind() ZeroKind {
+	// Before a takeover, a 0 through /scale may be KEDA's, and is no stop.
+	fromUpdate := f.fromUpdate && (!f.scaledToZero || !f.wasRunning)
 	switch {
 	case f.recordedIdle:
 		return ZeroIdle
 	case f.recordedStopped:
 		return ZeroStopped
-	case f.wasRunning && f.timedPause, f.fromUpdate && (f.ignoreManifestZero || f.expected), f.startIdle && f.takeover:
+	case f.wasRunning && f.timedPause, fromUpdate && (f.ignoreManifestZero || f.expected), f.startIdle && f.takeover:
 		return ZeroIdle
 	case f.wasRunning, f.startIdle, f.ignoreManifestZero:
 		// Without a record, these settings would adopt the 0 at the next takeover or deploy.
@@ -58,7 +60,8 @@ func (f zeroFacts) kind() ZeroKind {
 }
 
 // WhoseZero tells whose a count of 0 is. The status stands in for a binding that was lost.
-func WhoseZero(a *v1alpha1.AutoScaler, t *target.Target, before stored.Record, inherited int32) ZeroKind {
+func (f *Facts) WhoseZero(before stored.Record) ZeroKind {
+	a, t := f.AutoScaler, &f.Target
 	if t.Replicas != 0 {
 		return ZeroUnclaimed
 	}
@@ -74,15 +77,16 @@ func WhoseZero(a *v1alpha1.AutoScaler, t *target.Target, before stored.Record, i
 		wasRunning:      b.Guarded == t.UID || heldBefore && ptr.Deref(before.Replicas, 0) > 0,
 		timedPause:      a.Spec.MinReplicas == 0 && before.InTimedPause,
 		fromUpdate:      t.Object.SetByUpdate(),
-		expected:        inherited > 0 || !b.WokenAt.IsZero(),
+		scaledToZero:    f.Claim.ScaledToZero,
+		expected:        f.Claim.Inherited > 0 || !b.WokenAt.IsZero(),
 		takeover:        isFirst || before.Yielded,
 		startIdle:       a.StartsIdle(), ignoreManifestZero: a.IgnoresManifestZero(),
 	}.kind()
 }
 
 // IsStopped reports whether a person has stopped the workload of a binding whose owner is gone.
-func IsStopped(w *workload.Workload, b stored.Binding) bool {
-	ignored := b.IgnoreManifestZero && w.SetByUpdate()
+func IsStopped(w *workload.Workload, b stored.Binding, scaledToZero bool) bool {
+	ignored := b.IgnoreManifestZero && w.SetByUpdate() && !scaledToZero
 	facts := zeroFacts{recordedStopped: b.Stopped, wasRunning: b.Guarded == w.GetUID() && !ignored}
 	return w.HasReplicas && w.Replicas == 0 && facts.kind() == ZeroStopped
 }

@@ -1,7 +1,8 @@
-// Package lowered remembers the replica counts that deploys have lowered.
+// Package lowered remembers how replica counts were lowered, where the stored workload no longer shows that.
 //
 // The deploy that replaces an HPA often resets the count before there is an AutoScaler, so nothing that is stored
-// has the earlier count. The log is lost in a restart, and a takeover then starts from the workload's count.
+// has the earlier count. And a deploy that repeats a 0 becomes its writer, even if kubectl scale had set it.
+// The log is lost in a restart, and the workload then has to be taken as it is.
 package lowered
 
 import (
@@ -18,7 +19,7 @@ import (
 // hpaManager is the field manager of Kubernetes' HPA controller, which may still react to the lowered count.
 const hpaManager = "kube-controller-manager"
 
-// Log has the count that each workload had before a deploy lowered it, for [count.DeployWindow].
+// Log has an entry for each workload that the watches have reported.
 type Log struct {
 	clock clock.PassiveClock
 
@@ -37,6 +38,8 @@ type entry struct {
 	// before is the count that a deploy lowered at loweredAt, or 0.
 	before    int32
 	loweredAt time.Time
+	// scaledToZero is set if the count is a 0 that was written to the scale subresource.
+	scaledToZero bool
 }
 
 // NewLog returns an empty Log.
@@ -63,16 +66,21 @@ func (l *Log) Forget(namespace string, key workload.Key) {
 	delete(l.entries, name{namespace, key})
 }
 
-// Before returns a workload's count before a recent deploy lowered it, or 0 if none has. The version that is passed
-// counts too, because the watch may not have reported it yet.
-func (l *Log) Before(w *workload.Workload) int32 {
+// Before returns a workload's count before a deploy lowered it within [count.DeployWindow], or 0 if none has.
+func (l *Log) Before(w *workload.Workload) int32 { return l.latest(w).before }
+
+// ScaledToZero reports whether a workload's count is a 0 that is known to have come through the scale subresource.
+func (l *Log) ScaledToZero(w *workload.Workload) bool { return l.latest(w).scaledToZero }
+
+// latest returns a workload's entry. The version that is passed counts too, because the watch may not have reported it yet.
+func (l *Log) latest(w *workload.Workload) entry {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	e, now := l.entries[name{w.GetNamespace(), w.Key()}], l.clock.Now()
 	if e.isOf(w) && w.GetGeneration() < e.last.GetGeneration() {
 		w = e.last
 	}
-	return e.next(w, now).before
+	return e.next(w, now)
 }
 
 func (e entry) isOf(w *workload.Workload) bool { return e.last != nil && e.last.GetUID() == w.GetUID() }
@@ -93,6 +101,14 @@ func (e entry) next(is *workload.Workload, now time.Time) entry {
 		e.before, e.loweredAt = max(e.before, was.Replicas), now
 	case is.Replicas != was.Replicas && is.ScaledBy() != hpaManager:
 		e.before = 0
+	}
+	switch {
+	case is.Replicas > 0, !is.HasReplicas:
+		e.scaledToZero = false
+	case was.Replicas > 0:
+		e.scaledToZero = !is.SetByUpdate()
+	case is.GetGeneration() > was.GetGeneration()+1:
+		e.scaledToZero = false // it may have run in a version that is missing
 	}
 	return e
 }

@@ -78,3 +78,36 @@ func TestLog(t *testing.T) {
 		assert.Empty(t, log.entries)
 	})
 }
+
+func TestScaledToZero(t *testing.T) {
+	running, stop, deployedZero := version{3, "autoscale-operator", "scale"}, version{replicas: 0}, version{0, "helm", ""}
+	for name, tc := range map[string]struct {
+		versions []version
+		want     bool
+	}{
+		"is true after kubectl scale":                 {[]version{running, stop}, true},
+		"stays true if a deploy repeats that 0":       {[]version{running, stop, deployedZero}, true},
+		"is false for a deploy's own 0":               {[]version{running, deployedZero}, false},
+		"is false for a deploy's 0 after a wake":      {[]version{running, stop, running, deployedZero}, false},
+		"is false while the workload runs":            {[]version{running, stop, running}, false},
+		"is false if the 0 was there from the outset": {[]version{stop, deployedZero}, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			log, last := NewLog(clocktesting.NewFakePassiveClock(time.Unix(0, 0))), len(tc.versions)-1
+			for i, v := range tc.versions[:last] {
+				log.Observe(workload.Deployment, v.workload(t, i).Object)
+			}
+			current := tc.versions[last].workload(t, last)
+			assert.Equal(t, tc.want, log.ScaledToZero(current), "the watch is behind the caller")
+			log.Observe(workload.Deployment, current.Object)
+			assert.Equal(t, tc.want, log.ScaledToZero(current))
+		})
+	}
+
+	t.Run("is false if the watch may have missed a wake", func(t *testing.T) {
+		log := NewLog(clocktesting.NewFakePassiveClock(time.Unix(0, 0)))
+		log.Observe(workload.Deployment, running.workload(t, 1).Object)
+		log.Observe(workload.Deployment, stop.workload(t, 2).Object)
+		assert.False(t, log.ScaledToZero(deployedZero.workload(t, 4)))
+	})
+}

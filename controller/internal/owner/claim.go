@@ -65,7 +65,8 @@ func (o *Owner) confirm(ctx context.Context, f *count.Facts, contention *v1alpha
 		return err
 	}
 	recorded := stored.Read(f.AutoScaler, c.Binding, f.Now)
-	c.Zero = count.WhoseZero(f.AutoScaler, &f.Target, recorded, 0)
+	c.ScaledToZero = f.Target.Replicas == 0 && o.Lowered.ScaledToZero(f.Target.Object)
+	c.Zero = f.WhoseZero(recorded)
 	if f.Paused() {
 		// Before anything can fail, so that the user can scale by hand.
 		if c.Binding, err = o.Arbiter.SetPause(ctx, c.Binding, f.PauseMode()); err != nil {
@@ -84,7 +85,7 @@ func (o *Owner) confirm(ctx context.Context, f *count.Facts, contention *v1alpha
 		if c.Inherited, err = o.inheritedCount(ctx, f); err != nil {
 			return err
 		}
-		c.Zero = count.WhoseZero(f.AutoScaler, &f.Target, recorded, c.Inherited)
+		c.Zero = f.WhoseZero(recorded)
 	}
 	defer o.Locks.Lock(f.Target.BindingName())()
 	ctx, cancel := context.WithTimeout(ctx, claimDeadline)
@@ -114,7 +115,7 @@ func (o *Owner) inheritedCount(ctx context.Context, f *count.Facts) (int32, erro
 	if live == nil || live.Kind.Changed(f.Target.Object.Object, live.Object) {
 		return 0, errCacheBehind
 	}
-	return max(live.Replicas, o.Lowered(live)), nil
+	return max(live.Replicas, o.Lowered.Before(live)), nil
 }
 
 // ownBinding returns the ScaleBinding that names this AutoScaler, and claims it if none does.

@@ -20,6 +20,7 @@ import (
 	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/controller/internal/count"
 	"example.com/platform/autoscale-operator/controller/internal/keylock"
+	"example.com/platform/autoscale-operator/controller/internal/lowered"
 	"example.com/platform/autoscale-operator/controller/internal/target"
 	"example.com/platform/autoscale-operator/test/env/builders"
 )
@@ -124,7 +125,11 @@ func TestATakeoverInheritsTheCountBeforeTheWatchHasSeenTheHPAGo(t *testing.T) {
 	}
 	w.Managers, w.Arbiter.Managers, w.Locks = noManagers{}, noManagers{}, &keylock.Locks{}
 	w.Arbiter.Departed = func(string, string) *binding.ManagerError { return nil }
-	w.Lowered = func(*workload.Workload) int32 { return 6 }
+	before := builders.Deployment("ns", "web", 6)
+	before.UID = "d"
+	deploy{tool: "helm"}.applyTo(before)
+	w.Lowered = lowered.NewLog(w.Arbiter.Clock)
+	w.Lowered.Observe(workload.Deployment, before)
 	f := count.Facts{Now: noon, AutoScaler: w.waiter, Target: target.Of(w.waiter)}
 	d, err := workload.Deployment.View(&appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "web", UID: "d"}, Spec: appsv1.DeploymentSpec{Replicas: new(int32(1))}})
 	require.NoError(t, err)
@@ -137,7 +142,7 @@ func TestATakeoverInheritsTheCountBeforeTheWatchHasSeenTheHPAGo(t *testing.T) {
 	require.NotNil(t, claim.Ownership)
 	assert.EqualValues(t, 6, claim.Inherited)
 
-	w.Client, w.Lowered = w.live, func(*workload.Workload) int32 { return 0 }
+	w.Client, w.Lowered = w.live, lowered.NewLog(w.Arbiter.Clock)
 	w.Arbiter.Departed = func(string, string) *binding.ManagerError { return &binding.ManagerError{} }
 	claim, _, err = w.Claim(t.Context(), f, nil)
 	require.NoError(t, err)

@@ -54,12 +54,13 @@ func (o *Owner) undoStaleZero(ctx context.Context, b *v1alpha1.ScaleBinding) err
 	if w == nil || err != nil {
 		return err
 	}
-	if _, mayBeCopy := count.DeployedZero(w); mayBeCopy {
-		if _, err := o.wake(ctx, b, o.Lowered(w)); err != nil {
+	scaledToZero := o.Lowered.ScaledToZero(w)
+	if _, mayBeCopy := count.DeployedZero(w); mayBeCopy && !scaledToZero {
+		if _, err := o.wake(ctx, b, o.Lowered.Before(w)); err != nil {
 			return err
 		}
 	}
-	_, err = o.Arbiter.SetZero(ctx, b, binding.Zero{})
+	_, err = o.Arbiter.SetZero(ctx, b, binding.Zero{Stopped: b.Spec.Stopped && scaledToZero})
 	return err
 }
 

@@ -117,5 +117,5 @@ func (o *Owner) isStopped(ctx context.Context, b *v1alpha1.ScaleBinding, recorde
 	if w == nil || err != nil {
 		return recorded.Stopped
 	}
-	return count.IsStopped(w, recorded)
+	return count.IsStopped(w, recorded, o.Lowered.ScaledToZero(w))
 }

@@ -23,6 +23,7 @@ import (
 	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/controller/internal/events"
 	"example.com/platform/autoscale-operator/controller/internal/keylock"
+	"example.com/platform/autoscale-operator/controller/internal/lowered"
 )
 
 // claimDeadline bounds the requests that are made under a lock, except for the scale write itself.
@@ -46,8 +47,8 @@ type Owner struct {
 	Clock     clock.PassiveClock
 	// Locks keep a scale write and a change of the owner of the same workload apart.
 	Locks *keylock.Locks
-	// Lowered returns a workload's count before a recent deploy lowered it, or 0.
-	Lowered func(*workload.Workload) int32
+	// Lowered knows how counts came down, where the workloads no longer show that.
+	Lowered *lowered.Log
 	// BeforeRelease is called with an abandoned binding, under its lock.
 	BeforeRelease func(context.Context, *v1alpha1.ScaleBinding)
 }

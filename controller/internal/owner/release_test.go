@@ -22,6 +22,7 @@ import (
 	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/controller/internal/events"
 	"example.com/platform/autoscale-operator/controller/internal/keylock"
+	"example.com/platform/autoscale-operator/controller/internal/lowered"
 	"example.com/platform/autoscale-operator/test/env/builders"
 )
 
@@ -45,6 +46,7 @@ func ownerOf(t *testing.T, objects ...client.Object) *Owner {
 	return &Owner{
 		Client: c, Clock: clock, Locks: &keylock.Locks{}, Limits: v1alpha1.Limits{MaxReplicas: 100},
 		Workloads:     workload.NewCache(workload.CacheOptions{Cached: c, Live: c}),
+		Lowered:       lowered.NewLog(clock),
 		BeforeRelease: func(context.Context, *v1alpha1.ScaleBinding) {},
 		Arbiter: binding.NewArbiter(binding.ArbiterOptions{
 			Live: c, Writer: c, Clock: clock, Managers: noManagers{}, IsValid: func(*v1alpha1.AutoScaler) bool { return true },
