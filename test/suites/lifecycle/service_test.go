@@ -157,10 +157,10 @@ func (s *service) run(ctx context.Context, p *person) result {
 		r.jobs, _ = j.reviewJobs()
 	}
 	// A script that has failed already does not hold up its batch.
-	s.record(review)
+	s.onceObserved(ctx, review)
 	if len(r.violations) == 0 {
 		r.outcome, unsettled = s.settle(ctx, r.tally)
-		s.record(review)
+		s.onceObserved(ctx, review)
 	}
 	if unsettled != nil {
 		r.violations = append(r.violations, *unsettled)
@@ -172,6 +172,22 @@ func (s *service) run(ctx context.Context, p *person) result {
 		r.story += "\nThe twin under an HPA:\n" + twin.timeline(s.cluster.start())
 	}
 	return r
+}
+
+// onceObserved passes the history on when a moment has followed the last change of the count. The judge needs that
+// moment, because the one before may still show a pause that had ended when the operator wrote.
+func (s *service) onceObserved(ctx context.Context, review func(*history)) {
+	for reviewed := false; !reviewed; {
+		s.record(func(h *history) {
+			isObserved := len(h.changes) == 0 || h.indexAfter(h.changes[len(h.changes)-1].wall) < len(h.moments)
+			if reviewed = isObserved || ctx.Err() != nil; reviewed {
+				review(h)
+			}
+		})
+		if !reviewed {
+			wait(ctx, sampleInterval/10)
+		}
+	}
 }
 
 // settle returns as soon as the count has been right for long enough, or else the last violation.
