@@ -12,7 +12,6 @@ import (
 
 	"k8s.io/klog/v2"
 	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 
 	"example.com/platform/autoscale-operator/cmd/internal/release"
 	"example.com/platform/autoscale-operator/controller"
@@ -47,7 +46,7 @@ func command(args []string, stdout io.Writer) error {
 		fmt.Fprintln(stdout, controller.FieldManager, version)
 		return nil
 	}
-	logger := zap.New(zap.UseFlagOptions(&o.logging))
+	logger := newLogger(&o.logging)
 	ctrl.SetLogger(logger)
 	klog.SetLogger(logger)
 	logger.Info("starting", "version", version, "watchNamespaces", describeNamespaces(o.watchNamespaces))
