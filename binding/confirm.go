@@ -86,13 +86,20 @@ func (a *Arbiter) SetPause(ctx context.Context, b *v1alpha1.ScaleBinding, mode v
 }
 
 // Update sets the phase and the guard of an owned binding. The reason is recorded if the phase
-// changes.
+// changes. If the binding has both already, it is returned as it is.
 func (a *Arbiter) Update(ctx context.Context, b *v1alpha1.ScaleBinding, phase v1alpha1.ScaleBindingPhase, guard v1alpha1.GuardState, reason string) (*v1alpha1.ScaleBinding, error) {
+	if phase == b.Phase() && hasGuard(b, guard) {
+		return b, nil
+	}
 	return a.update(ctx, b, b.DeepCopy(), phase, guard, reason)
 }
 
+func hasGuard(b *v1alpha1.ScaleBinding, guard v1alpha1.GuardState) bool {
+	return b.Closed() == (guard == v1alpha1.GuardClosed)
+}
+
 func (a *Arbiter) update(ctx context.Context, b, next *v1alpha1.ScaleBinding, phase v1alpha1.ScaleBindingPhase, guard v1alpha1.GuardState, reason string) (*v1alpha1.ScaleBinding, error) {
-	if b.Closed() != (guard == v1alpha1.GuardClosed) {
+	if !hasGuard(b, guard) {
 		next.Spec.Guard = guard
 	}
 	if next.Spec.TargetUID != b.Spec.TargetUID || next.Spec.Guard != b.Spec.Guard || !ptr.Equal(next.Spec.Predecessor, b.Spec.Predecessor) {

@@ -16,6 +16,7 @@ import (
 	"example.com/platform/autoscale-operator/controller/internal/effect"
 	"example.com/platform/autoscale-operator/controller/internal/keylock"
 	"example.com/platform/autoscale-operator/controller/internal/lowered"
+	"example.com/platform/autoscale-operator/controller/internal/memo"
 	"example.com/platform/autoscale-operator/controller/internal/retry"
 	"example.com/platform/autoscale-operator/controller/internal/sampling"
 	"example.com/platform/autoscale-operator/controller/internal/status"
@@ -111,7 +112,7 @@ func (r *Reconciler) evaluate(ctx context.Context, s *state, facts count.Facts) 
 	if err != nil {
 		return &status.Outcome{Facts: facts, Err: err}, followUp{after: spec.PollInterval(a)}
 	}
-	if invalid := spec.ValidateStored(a); invalid != nil {
+	if invalid := s.validation.Get(memo.VersionOf(a), func() error { return spec.ValidateStored(a) }); invalid != nil {
 		r.reader().Unsubscribe(client.ObjectKeyFromObject(a))
 		o := &status.Outcome{Facts: facts, SpecError: invalid, Err: r.owner().SettleInvalid(ctx, facts)}
 		return o, followUp{after: time.Hour}.within(releaseWait) // a change of the spec comes earlier

@@ -11,6 +11,7 @@ import (
 	"example.com/platform/autoscale-operator/controller/internal/decide"
 	"example.com/platform/autoscale-operator/controller/internal/effect"
 	"example.com/platform/autoscale-operator/controller/internal/forecast"
+	"example.com/platform/autoscale-operator/controller/internal/memo"
 	"example.com/platform/autoscale-operator/controller/internal/owner"
 	"example.com/platform/autoscale-operator/controller/internal/sampling"
 )
@@ -26,6 +27,8 @@ type state struct {
 	busy     busy.State
 	forecast forecast.State
 	effect   effect.State
+	// validation is what is wrong with the spec, or nil.
+	validation memo.Of[memo.Version, error]
 }
 
 // states holds the state of each AutoScaler by name.

@@ -25,11 +25,14 @@ import (
 // function the first case that is true counts. Messages have no numbers that change
 // with the load, so that a steady AutoScaler writes no status.
 
-// conditions returns all conditions.
+// absent stands for a condition that the status does not have.
+var absent metav1.Condition
+
+// conditions returns all conditions, including the absent ones.
 func (o *Outcome) conditions() []metav1.Condition {
 	target, bound, metrics := o.targetAvailable(), o.bound(), o.metricsAvailable()
 	able := o.ableToScale(&bound)
-	all := []metav1.Condition{
+	return []metav1.Condition{
 		named(v1alpha1.ConditionReady, o.ready(&target, &bound, &metrics, &able)),
 		named(v1alpha1.ConditionBound, bound),
 		named(v1alpha1.ConditionTargetAvailable, target),
@@ -37,11 +40,8 @@ func (o *Outcome) conditions() []metav1.Condition {
 		named(v1alpha1.ConditionAbleToScale, able),
 		named(v1alpha1.ConditionScalingLimited, o.scalingLimited()),
 		named(v1alpha1.ConditionForecastUseful, o.forecastUseful()),
+		named(v1alpha1.ConditionScalingEffective, o.scalingEffective()),
 	}
-	if effective, ok := o.scalingEffective(); ok {
-		all = append(all, named(v1alpha1.ConditionScalingEffective, effective))
-	}
-	return all
 }
 
 func named(name string, c metav1.Condition) metav1.Condition {
@@ -52,15 +52,20 @@ func named(name string, c metav1.Condition) metav1.Condition {
 var awaitingSamples = condition.Unknown(v1alpha1.ReasonAwaitingSamples, "waiting for the first samples")
 
 func (o *Outcome) forecastUseful() metav1.Condition {
+	if o.AutoScaler.ForecastMode() == v1alpha1.ForecastOff {
+		return absent
+	}
 	return cmp.Or(o.Forecast.Useful, condition.NotEvaluated)
 }
 
-// scalingEffective reports false if the status has no such condition.
-func (o *Outcome) scalingEffective() (metav1.Condition, bool) {
-	if o.Trace == nil {
-		return condition.NotEvaluated, condition.Find(&o.AutoScaler.Status, v1alpha1.ConditionScalingEffective).Type != ""
+func (o *Outcome) scalingEffective() metav1.Condition {
+	switch {
+	case o.Trace != nil:
+		return o.Effect
+	case condition.Find(&o.AutoScaler.Status, v1alpha1.ConditionScalingEffective) == absent:
+		return absent
 	}
-	return o.Effect, o.Effect.Reason != ""
+	return condition.NotEvaluated
 }
 
 func (o *Outcome) atZeroMessage() string {

@@ -87,9 +87,10 @@ func failingMetrics(s *v1alpha1.AutoScalerStatus) (names []string) {
 	return names
 }
 
-// withoutDecisionTimes returns a copy without the times that differ in every decision.
+// withoutDecisionTimes returns a status without the times that differ in every decision. It shares the rest with s.
 func withoutDecisionTimes(s *v1alpha1.AutoScalerStatus) *v1alpha1.AutoScalerStatus {
-	s = s.DeepCopy()
+	s = new(*s)
+	s.LastDecision = s.LastDecision.DeepCopy()
 	s.LastDecision.Time = metav1.Time{}
 	for i := range s.LastDecision.Metrics {
 		s.LastDecision.Metrics[i].SampleTime = nil

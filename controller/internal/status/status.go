@@ -2,6 +2,7 @@ package status
 
 import (
 	"cmp"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -37,19 +38,18 @@ func (o *Outcome) Status() *v1alpha1.AutoScalerStatus {
 		s.Busy = spec.BusyStatus(o.Decision.Busy, o.Memory.BusyWait)
 	}
 	s.Forecast = cmp.Or(o.Forecast.Status, s.Forecast)
-	for _, c := range o.conditions() {
-		if c.Type == v1alpha1.ConditionBound && o.failedAtZero() {
-			continue
-		}
-		c.Message, c.ObservedGeneration, c.LastTransitionTime = condition.Shorten(c.Message, maxMessage), o.AutoScaler.Generation, metav1.NewTime(o.Now)
-		meta.SetStatusCondition(&s.Conditions, c)
-	}
-	if _, ok := o.scalingEffective(); !ok {
-		meta.RemoveStatusCondition(&s.Conditions, v1alpha1.ConditionScalingEffective)
-	}
 	if o.AutoScaler.ForecastMode() == v1alpha1.ForecastOff {
 		s.Forecast = nil
-		meta.RemoveStatusCondition(&s.Conditions, v1alpha1.ConditionForecastUseful)
+	}
+	for _, c := range o.conditions() {
+		switch {
+		case c.Type == v1alpha1.ConditionBound && o.failedAtZero():
+		case c.Status == absent.Status:
+			s.Conditions = slices.DeleteFunc(s.Conditions, func(was metav1.Condition) bool { return was.Type == c.Type })
+		default:
+			c.Message, c.ObservedGeneration, c.LastTransitionTime = condition.Shorten(c.Message, maxMessage), o.AutoScaler.Generation, metav1.NewTime(o.Now)
+			meta.SetStatusCondition(&s.Conditions, c)
+		}
 	}
 	return s
 }

@@ -123,6 +123,19 @@ func TestStatus(t *testing.T) {
 		assert.Nil(t, o.Status().Forecast)
 		assert.Nil(t, meta.FindStatusCondition(o.Status().Conditions, v1alpha1.ConditionForecastUseful))
 	})
+	t.Run("has ScalingEffective only while decisions report it", func(t *testing.T) {
+		o := managing()
+		trace := o.Trace
+		next := func(trace *v1alpha1.DecisionTrace, effect metav1.Condition) *metav1.Condition {
+			o.Trace, o.Effect = trace, effect
+			o.AutoScaler.Status = *o.Status()
+			return meta.FindStatusCondition(o.AutoScaler.Status.Conditions, v1alpha1.ConditionScalingEffective)
+		}
+		assert.Nil(t, next(nil, metav1.Condition{}))
+		assert.Equal(t, v1alpha1.ReasonPodsPending, next(trace, condition.False(v1alpha1.ReasonPodsPending, "")).Reason)
+		assert.Equal(t, v1alpha1.ReasonNotEvaluated, next(nil, metav1.Condition{}).Reason)
+		assert.Nil(t, next(trace, metav1.Condition{}))
+	})
 }
 
 // The next process reads from the conditions whether to restore a count, so the order of their cases must not change that.
