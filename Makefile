@@ -326,7 +326,8 @@ bench-fleet: ## Measure the cost of 10,000 AutoScalers, also while a tenth use a
 	@FLEET=$(FLEET) FLEET_POLLS=$(FLEET_POLLS) $(GO) test -tags=$(BUILD_TAGS),perf -timeout=90m -count=1 -v -run 'TestFleet|TestTheQuantile' ./test/suites/perf
 
 .PHONY: bench-steady
-bench-steady: ## Compare the cost of a steady fleet with that of the latest release. FLEET=10000, FLEET_POLLS=12, FLEET_PASSES=4.
+bench-steady: FLEET_POLLS = 32
+bench-steady: ## Compare the cost of a steady fleet with that of the latest release. FLEET=10000, FLEET_POLLS=32, FLEET_PASSES=4.
 	@FLEET_PASSES=$(FLEET_PASSES) FLEET=$(FLEET) FLEET_POLLS=$(FLEET_POLLS) $(GO) test -tags=$(BUILD_TAGS),perf -timeout=90m -count=1 -v -run TestSteadyFleetAgainstRelease ./test/suites/perf
 
 .PHONY: bench-burst

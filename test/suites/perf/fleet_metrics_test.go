@@ -31,6 +31,8 @@ const fleetLagMetric = "autoscale_decision_lag_seconds"
 type fleetScrape struct {
 	lag      fleetHistogram
 	resident float64 // bytes
+	// allocated is in bytes since the start, including those that were freed.
+	allocated float64
 	// took and bytes are the cost of the scrape, which has series for every AutoScaler.
 	took  time.Duration
 	bytes float64
@@ -53,9 +55,11 @@ func (f *fleet) scrape() fleetScrape {
 	require.NoError(f, err)
 	memory := families["process_resident_memory_bytes"].GetMetric()
 	require.Len(f, memory, 1)
+	allocated := families["go_memstats_alloc_bytes_total"].GetMetric()
+	require.Len(f, allocated, 1)
 	return fleetScrape{
 		lag: fleetHistogramOf(families[fleetLagMetric]), resident: memory[0].GetGauge().GetValue(),
-		took: took, bytes: float64(len(body)),
+		allocated: allocated[0].GetCounter().GetValue(), took: took, bytes: float64(len(body)),
 	}
 }
 

@@ -19,6 +19,9 @@ const (
 	// steadyPasses is how often each version runs by default. The lag depends on which queries happen to coincide, and
 	// that differs from one start to the next.
 	steadyPasses = 4
+	// steadyPolls is how many polls of each version are measured by default. The p99 depends on how many responses
+	// to the shared query meet a garbage collection, and each poll has only one such response.
+	steadyPolls = 32
 )
 
 // steadyCost adds up the steady phases of one version of the operator.
@@ -26,6 +29,7 @@ type steadyCost struct {
 	name, binary string
 	lag          fleetHistogram
 	cpu          float64 // seconds
+	allocated    float64 // bytes
 	took         time.Duration
 }
 
@@ -34,7 +38,7 @@ func (c *steadyCost) cores() float64 { return c.cpu / c.took.Seconds() }
 // TestSteadyFleetAgainstRelease checks that a fleet has not become more expensive. The checkout and the
 // latest release take turns on the same AutoScalers.
 func TestSteadyFleetAgainstRelease(t *testing.T) {
-	size, polls := intFromEnv(t, "FLEET", 10_000), intFromEnv(t, "FLEET_POLLS", 12)
+	size, polls := intFromEnv(t, "FLEET", 10_000), intFromEnv(t, "FLEET_POLLS", steadyPolls)
 	passes := intFromEnv(t, "FLEET_PASSES", steadyPasses)
 	released := &steadyCost{name: string(release.Latest), binary: buildWithFineBuckets(t, release.Latest.Path(t)), lag: fleetHistogram{}}
 	f := startFleet(t, size)
@@ -53,13 +57,14 @@ func TestSteadyFleetAgainstRelease(t *testing.T) {
 			require.Len(t, p.lag, len(fineBuckets())+1, "%s: buckets of the lag", p.name)
 			version.lag.add(p.lag)
 			version.cpu += p.cpu
+			version.allocated += p.allocated
 			version.took += p.took
 		}
 		slices.Reverse(order) // A machine that slows down or speeds up then favors neither.
 	}
 	for _, c := range []*steadyCost{released, checkout} {
-		t.Logf("%s: lag of %.0f ms at p50 and %.0f ms at p99; %.2f %% of a core per 1,000 AutoScalers",
-			c.name, 1000*c.lag.quantile(0.5), 1000*c.lag.quantile(0.99), 100*c.cores()*1000/float64(size))
+		t.Logf("%s: lag of %.0f ms at p50 and %.0f ms at p99; %.2f %% of a core per 1,000 AutoScalers; %.0f KiB allocated per decision",
+			c.name, 1000*c.lag.quantile(0.5), 1000*c.lag.quantile(0.99), 100*c.cores()*1000/float64(size), c.allocated/c.lag.count()/1024)
 	}
 	assert.LessOrEqual(t, checkout.lag.quantile(0.99), steadyBound*released.lag.quantile(0.99), "p99 of the lag, in seconds")
 	assert.LessOrEqual(t, checkout.cores(), steadyBound*released.cores(), "CPU, in cores")

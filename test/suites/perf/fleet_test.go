@@ -109,6 +109,7 @@ type fleetPhase struct {
 	lag       fleetHistogram
 	cpu       float64 // seconds
 	resident  float64 // bytes, at the end of the phase
+	allocated float64 // bytes, including those of one scrape
 	queries   int     // received by the healthy endpoint
 	abandoned int     // received by the hanging endpoint
 	reads     int
@@ -123,7 +124,7 @@ func (f *fleet) measure(name string, during func()) fleetPhase {
 	f.Helper()
 	f.Logf("fleet: %s", name)
 	reads, writes := f.requests()
-	lag := f.scrape().lag
+	before := f.scrape()
 	cpu, queries, abandoned, start := f.cpu(), f.healthy.RequestCount(), f.hanging.RequestCount(), time.Now()
 	during()
 	p := fleetPhase{
@@ -132,7 +133,7 @@ func (f *fleet) measure(name string, during func()) fleetPhase {
 		writes: map[string]int{},
 	}
 	after := f.scrape()
-	p.lag, p.resident = after.lag.minus(lag), after.resident
+	p.lag, p.resident, p.allocated = after.lag.minus(before.lag), after.resident, after.allocated-before.allocated
 	readsAfter, writesAfter := f.requests()
 	p.reads = readsAfter - reads
 	for what, n := range writesAfter {
