@@ -37,9 +37,9 @@ EVENTS ?=
 # A commit whose operator test-lifecycle runs instead of the checkout's, and the operator's replicas.
 OPERATOR ?=
 REPLICAS ?= 1
-# AutoScalers of bench-fleet, and poll intervals of each of its two measurements.
+# AutoScalers of bench-fleet and bench-steady, and poll intervals of each measurement. Each has its own default for those.
 FLEET ?= 10000
-FLEET_POLLS ?= 12
+FLEET_POLLS ?=
 # How often bench-steady starts each version. The polls are divided among the passes.
 FLEET_PASSES ?= 4
 # AutoScalers that bench-burst creates at once.
@@ -326,7 +326,6 @@ bench-fleet: ## Measure the cost of 10,000 AutoScalers, also while a tenth use a
 	@FLEET=$(FLEET) FLEET_POLLS=$(FLEET_POLLS) $(GO) test -tags=$(BUILD_TAGS),perf -timeout=90m -count=1 -v -run 'TestFleet|TestTheQuantile' ./test/suites/perf
 
 .PHONY: bench-steady
-bench-steady: FLEET_POLLS = 32
 bench-steady: ## Compare the cost of a steady fleet with that of the latest release. FLEET=10000, FLEET_POLLS=32, FLEET_PASSES=4.
 	@FLEET_PASSES=$(FLEET_PASSES) FLEET=$(FLEET) FLEET_POLLS=$(FLEET_POLLS) $(GO) test -tags=$(BUILD_TAGS),perf -timeout=90m -count=1 -v -run TestSteadyFleetAgainstRelease ./test/suites/perf
 
