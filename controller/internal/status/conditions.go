@@ -161,10 +161,11 @@ func (o *Outcome) targetAvailable() metav1.Condition {
 	return condition.True(v1alpha1.ReasonTargetFound, fmt.Sprintf("the %s exists", o.Target.Key.Kind()))
 }
 
-// cannotCreatePods counts a full quota only once pods are reported as lacking, because a healthy rollout runs into it too.
+// cannotCreatePods counts a full quota only if pods are reported as lacking outside a rollout. A healthy rollout runs
+// into it too, and Ready=False would fail the deploy that fixes a broken one.
 func (o *Outcome) cannotCreatePods() bool {
 	if (workload.Rejection{Message: o.Target.Failure}).IsFullQuota() {
-		return condition.LacksPods(o.Effect)
+		return condition.LacksPods(o.Effect) && o.Metrics.Rollout == nil
 	}
 	return o.Target.Failure != ""
 }
