@@ -80,6 +80,7 @@ func TestUpgrade(t *testing.T) {
 	} {
 		t.Run(name, s.runWithIdleWorkloads)
 	}
+	t.Run("from the latest release with a kept count of an HPA", rollBackWithKeptHPACount)
 }
 
 // trial is a platform during a scenario.

@@ -1,0 +1,85 @@
+//go:build integration && upgrade
+
+package upgrade
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	autoscalingv1 "k8s.io/api/autoscaling/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/kubernetes"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/test/env/binaries"
+	"example.com/platform/autoscale-operator/test/env/builders"
+	"example.com/platform/autoscale-operator/test/env/release"
+)
+
+// rollBackWithKeptHPACount checks that a release without guard.keepHPACounts does not take an HPA's entry for a claim.
+func rollBackWithKeptHPACount(t *testing.T) {
+	const name, held = "web", "held"
+	from := release.Latest
+	p := newPlatform(t, map[string]string{string(from): from.Build(t, "manager")})
+	p.helm("install", laterValues, from.Chart(t), "--create-namespace", "--set=image.tag="+string(from), p.endpoints("main"))
+	p.create(p.workload(held, 4).Obj())
+	p.helm("upgrade", currentChart, "--reuse-values", "--set=guard.keepHPACounts=true,image.tag="+currentTag)
+	deployment := builders.Deployment(tenant, name, 8)
+	deployment.Labels = map[string]string{"autoscale.example.com/keep-count": "true"}
+	p.create(deployment, builders.HPA(tenant, name, name))
+	p.deployWithoutEffect(name, 2, 8)
+	p.scaleAsHPA(name, 6, 9)
+
+	// The old policies meet the entry for as long as no old operator has removed it.
+	thaw := p.freezeGuards()
+	p.helm("rollback")
+	p.awaitGuarded(held)
+	p.scaleAsHPA(name, 5, 10)
+	require.True(p, p.hasHPAEntry(p))
+
+	thaw()
+	p.eventually("the removal of the entry", func(_ context.Context, c *assert.CollectT) { assert.False(c, p.hasHPAEntry(c)) })
+	p.scaleAsHPA(name, 4, 7)
+	p.awaitGuarded(held)
+}
+
+// scaleAsHPA writes counts with the HPA controller's identity and request. It does not retry.
+func (p *platform) scaleAsHPA(name string, counts ...int32) {
+	p.Helper()
+	config := p.cluster.Config()
+	config.Impersonate.UserName = "system:serviceaccount:kube-system:horizontal-pod-autoscaler"
+	deployments := kubernetes.NewForConfigOrDie(config).AppsV1().Deployments(tenant)
+	for _, count := range counts {
+		scale := &autoscalingv1.Scale{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: autoscalingv1.ScaleSpec{Replicas: count}}
+		scale, err := deployments.UpdateScale(p.Context(), name, scale, metav1.UpdateOptions{})
+		require.NoError(p, err)
+		require.Equal(p, count, scale.Spec.Replicas)
+	}
+}
+
+func (p *platform) hasHPAEntry(t require.TestingT) bool {
+	var guards v1alpha1.ScaleGuardList
+	require.NoError(t, p.client.List(p.Context(), &guards, client.InNamespace(tenant)))
+	return slices.ContainsFunc(guards.Items, func(g v1alpha1.ScaleGuard) bool { return strings.Contains(g.Spec.Held, "@hpa:") })
+}
+
+// freezeGuards makes the API server reject every change of a ScaleGuard.
+func (p *platform) freezeGuards() (thaw func()) {
+	p.Helper()
+	const manifest = "--filename=testdata/freeze-guards.yaml"
+	output, err := p.run(binaries.Kubectl, "create", manifest)
+	require.NoError(p, err, output)
+	p.eventually("the freeze", func(_ context.Context, c *assert.CollectT) {
+		output, _ := p.run(binaries.Kubectl, "delete", "scaleguards", "--all", "--namespace="+tenant, "--dry-run=server")
+		assert.Contains(c, output, "frozen")
+	})
+	return func() {
+		output, err := p.run(binaries.Kubectl, "delete", manifest)
+		require.NoError(p, err, output)
+	}
+}
