@@ -31,6 +31,8 @@ const fleetLagMetric = "autoscale_decision_lag_seconds"
 type fleetScrape struct {
 	lag      fleetHistogram
 	resident float64 // bytes
+	// liveHeap is the bytes that the last garbage collection left.
+	liveHeap float64
 	// allocated is in bytes since the start, including those that were freed.
 	allocated float64
 	// took and bytes are the cost of the scrape, which has series for every AutoScaler.
@@ -57,8 +59,10 @@ func (f *fleet) scrape() fleetScrape {
 	require.Len(f, memory, 1)
 	allocated := families["go_memstats_alloc_bytes_total"].GetMetric()
 	require.Len(f, allocated, 1)
+	live := families["go_gc_heap_live_bytes"].GetMetric()
+	require.Len(f, live, 1)
 	return fleetScrape{
-		lag: fleetHistogramOf(families[fleetLagMetric]), resident: memory[0].GetGauge().GetValue(),
+		lag: fleetHistogramOf(families[fleetLagMetric]), resident: memory[0].GetGauge().GetValue(), liveHeap: live[0].GetGauge().GetValue(),
 		allocated: allocated[0].GetCounter().GetValue(), took: took, bytes: float64(len(body)),
 	}
 }

@@ -16,6 +16,8 @@ import (
 const (
 	// steadyBound limits the lag and the CPU of a steady fleet, as a multiple of the release's.
 	steadyBound = 1.15
+	// steadyNoise is by how much two measurements of the same memory or rate of queries can differ.
+	steadyNoise = 1.05
 	// steadyPasses is how often each version runs by default. The lag depends on which queries happen to coincide, and
 	// that differs from one start to the next.
 	steadyPasses = 4
@@ -31,6 +33,23 @@ type steadyCost struct {
 	cpu          float64 // seconds
 	allocated    float64 // bytes
 	took         time.Duration
+	// requests go to the API server, and queries to Prometheus.
+	requests, queries int
+	// liveHeap and resident have the bytes of each pass.
+	liveHeap, resident []float64
+}
+
+func (c *steadyCost) add(p *fleetPhase) {
+	c.lag.add(p.lag)
+	c.cpu += p.cpu
+	c.allocated += p.allocated
+	c.took += p.took
+	c.queries += p.queries
+	c.requests += p.reads
+	for _, n := range p.writes {
+		c.requests += n
+	}
+	c.liveHeap, c.resident = append(c.liveHeap, p.liveHeap), append(c.resident, p.resident)
 }
 
 func (c *steadyCost) cores() float64 { return c.cpu / c.took.Seconds() }
@@ -55,17 +74,21 @@ func TestSteadyFleetAgainstRelease(t *testing.T) {
 			p := f.measure(version.name, func() { f.wait(time.Duration(measured) * fleetPoll) })
 			assert.GreaterOrEqual(t, p.lag.count(), 0.95*float64(size*measured), "%s: too few decisions for the lag to be meaningful", p.name)
 			require.Len(t, p.lag, len(fineBuckets())+1, "%s: buckets of the lag", p.name)
-			version.lag.add(p.lag)
-			version.cpu += p.cpu
-			version.allocated += p.allocated
-			version.took += p.took
+			version.add(&p)
 		}
 		slices.Reverse(order) // A machine that slows down or speeds up then favors neither.
 	}
 	for _, c := range []*steadyCost{released, checkout} {
 		t.Logf("%s: lag of %.0f ms at p50 and %.0f ms at p99; %.2f %% of a core per 1,000 AutoScalers; %.0f KiB allocated per decision",
 			c.name, 1000*c.lag.quantile(0.5), 1000*c.lag.quantile(0.99), 100*c.cores()*1000/float64(size), c.allocated/c.lag.count()/1024)
+		t.Logf("%s: %d requests and %d queries in %.0f s; %.0f MiB of live heap, %.0f MiB resident",
+			c.name, c.requests, c.queries, c.took.Seconds(), mebibytes(slices.Min(c.liveHeap)), mebibytes(slices.Min(c.resident)))
 	}
+	// The leader probes the webhooks once a minute, whatever the size of the fleet.
+	probes := int(checkout.took.Minutes()) + passes
+	assert.LessOrEqual(t, checkout.requests, released.requests+probes, "requests to the API server")
+	assert.LessOrEqual(t, float64(checkout.queries), steadyNoise*float64(released.queries), "queries")
+	assert.LessOrEqual(t, slices.Min(checkout.liveHeap), steadyNoise*slices.Min(released.liveHeap), "live heap, in bytes")
 	assert.LessOrEqual(t, checkout.lag.quantile(0.99), steadyBound*released.lag.quantile(0.99), "p99 of the lag, in seconds")
 	assert.LessOrEqual(t, checkout.cores(), steadyBound*released.cores(), "CPU, in cores")
 }

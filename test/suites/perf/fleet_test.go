@@ -109,6 +109,7 @@ type fleetPhase struct {
 	lag       fleetHistogram
 	cpu       float64 // seconds
 	resident  float64 // bytes, at the end of the phase
+	liveHeap  float64 // bytes, the lower of the readings before and after the phase
 	allocated float64 // bytes, including those of one scrape
 	queries   int     // received by the healthy endpoint
 	abandoned int     // received by the hanging endpoint
@@ -134,6 +135,7 @@ func (f *fleet) measure(name string, during func()) fleetPhase {
 	}
 	after := f.scrape()
 	p.lag, p.resident, p.allocated = after.lag.minus(before.lag), after.resident, after.allocated-before.allocated
+	p.liveHeap = min(before.liveHeap, after.liveHeap)
 	readsAfter, writesAfter := f.requests()
 	p.reads = readsAfter - reads
 	for what, n := range writesAfter {
