@@ -92,17 +92,32 @@ func mergeIdentical(drafts []*Draft) []*Draft {
 		text := d.Source.Reference() + strings.Join(manifests, DocumentSeparator)
 		first := byText[text]
 		if first == nil || err != nil { // printing the draft reports the error
+			first, d.noteSources = d, map[Note][]input.Object{}
 			byText[text], distinct = d, append(distinct, d)
-			continue
+		} else {
+			first.Copies = append(first.Copies, d.Source)
 		}
-		first.Copies = append(first.Copies, d.Source)
 		for _, n := range d.Notes {
 			if !slices.Contains(first.Notes, n) {
-				first.Notes = append(first.Notes, Note{n.Kind, "For " + d.Source.String() + ": " + n.Text})
+				first.Notes = append(first.Notes, n)
 			}
+			first.noteSources[n] = append(first.noteSources[n], d.Source)
 		}
 	}
 	return distinct
+}
+
+// SourcesOf names the sources that one of the draft's notes is true of. Overlays can share a draft and still differ in
+// their faults.
+func (d *Draft) SourcesOf(n Note) []string {
+	if len(d.Copies) == 0 {
+		return []string{d.Source.String()}
+	}
+	var names []string
+	for _, source := range d.noteSources[n] {
+		names = append(names, source.String())
+	}
+	return names
 }
 
 func hasAlternatives(drafts []*Draft, groups groupsByObject) bool {

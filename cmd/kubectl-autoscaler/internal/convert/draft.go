@@ -43,6 +43,8 @@ type Draft struct {
 	// formula, and for a metric that only wakes the workload.
 	TargetKeys []string
 
+	// noteSources has the sources that each note is true of. It is nil unless All has made the draft.
+	noteSources map[Note][]input.Object
 	// servers identifies the Prometheus servers that the source queries, in order of appearance.
 	servers []string
 	// sources counts the triggers that the metrics depend on, cpu and memory included.

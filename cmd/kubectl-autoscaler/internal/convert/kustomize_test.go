@@ -78,14 +78,27 @@ func TestOverlays(t *testing.T) {
 		assert.NotContains(t, out, "# Review:")
 		assert.Contains(t, advice, "remove-replicas.md")
 	})
-	t.Run("names the one environment of a shared draft that has a fault", func(t *testing.T) {
-		const unrequested = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {template: {spec: {containers: [{name: app}]}}}}"
-		requested := strings.Replace(unrequested, "name: app", "name: app, resources: {limits: {cpu: 1}}", 1)
-		dir := t.TempDir()
-		require.NoError(t, os.CopyFS(dir, fstest.MapFS{"a/web.yaml": {Data: []byte(hpaHead + "---\n" + requested)}, "b/web.yaml": {Data: []byte(hpaHead + "---\n" + unrequested)}}))
-		out, advice, _ := execute(t, "", "-R", "-f", dir)
-		assert.Equal(t, 1, strings.Count(out, "kind: AutoScaler"))
-		assert.Regexp(t, `For .*b.web.yaml.*lacks a cpu request`, advice)
+	for faulty, healthy := range map[string]string{"a": "b", "b": "a"} {
+		t.Run("names only environment "+faulty+" of a shared draft if only that has a fault", func(t *testing.T) {
+			const unrequested = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {template: {spec: {containers: [{name: app}]}}}}"
+			requested := strings.Replace(unrequested, "name: app", "name: app, resources: {limits: {cpu: 1}}", 1)
+			t.Chdir(t.TempDir())
+			require.NoError(t, os.CopyFS(".", fstest.MapFS{
+				healthy + "/web.yaml": {Data: []byte(hpaHead + "---\n" + requested)},
+				faulty + "/web.yaml":  {Data: []byte(hpaHead + "---\n" + unrequested)},
+			}))
+			out, advice, _ := execute(t, "", "-R", "-f", ".")
+			assert.Equal(t, 1, strings.Count(out, "kind: AutoScaler"))
+			assert.Regexp(t, `# Review: For `+faulty+`.web.yaml`, out)
+			assert.Regexp(t, `lacks a cpu request.*\n +`+faulty+`.web.yaml.*\n\n`, advice)
+			assert.Regexp(t, `To review: 1\n +`+faulty+`.web.yaml`, advice)
+		})
+	}
+	t.Run("asks for a review of both owners of a workload", func(t *testing.T) {
+		out, advice, _ := execute(t, withMetadata(hpaHead, "{name: one}")+"---\n"+withMetadata(hpaHead, "{name: two}"), "-f", "-")
+		assert.Equal(t, 2, strings.Count(out, "# Review:"))
+		assert.Equal(t, 1, strings.Count(advice, "scales the same workload"))
+		assert.Contains(t, advice, "To review: 2")
 	})
 	t.Run("follows a Canary only in its own environment", func(t *testing.T) {
 		const canary = "{apiVersion: flagger.app/v1beta1, kind: Canary, metadata: {name: web}, spec: {targetRef: {name: web}}}"

@@ -33,8 +33,12 @@ func (d *Draft) reviewComments() string {
 		if n.Kind != NeedsReview {
 			continue
 		}
+		text := n.Text
+		if sources := d.SourcesOf(n); len(sources) < 1+len(d.Copies) {
+			text = "For " + strings.Join(sources, " and ") + ": " + text
+		}
 		line := "# Review:"
-		for word := range strings.SplitSeq(n.Text, " ") {
+		for word := range strings.SplitSeq(text, " ") {
 			if len(line)+len(word) >= width {
 				comments.WriteString(line + "\n")
 				line = "#  "

@@ -44,6 +44,9 @@ func newSurroundings(in *input.Listing, options lint.Options) *surroundings {
 	documents := documentsOf(in)
 	for _, f := range lint.New(documents, options).Run() {
 		s.faults[f.Autoscaler.Object] = append(s.faults[f.Autoscaler.Object], f)
+		if f.Check == lint.TwoOwners {
+			s.faults[f.Related.Object] = append(s.faults[f.Related.Object], f)
+		}
 	}
 	for _, d := range documents {
 		switch u := d.Object; {

@@ -62,8 +62,9 @@ func (r *result) writeReport(w io.Writer) {
 	if len(fromCharts) > 0 {
 		writeChartSteps(w, fromCharts)
 	}
+	hasOneSource := isSingle && len(r.Drafts[0].Copies) == 0
 	for kind, heading := range headings {
-		r.writeNotes(w, convert.NoteKind(kind), heading, !isSingle && convert.NoteKind(kind) != convert.General)
+		r.writeNotes(w, convert.NoteKind(kind), heading, !hasOneSource && convert.NoteKind(kind) != convert.General)
 	}
 	if isSingle {
 		a := r.Drafts[0].AutoScaler
@@ -71,7 +72,7 @@ func (r *result) writeReport(w io.Writer) {
 	} else {
 		writeSteps(w, "NAMESPACE", "NAME", "BINDING", "KIND NAME")
 	}
-	if !isSingle || r.generated+len(r.unrendered) > 0 {
+	if !hasOneSource || r.generated+len(r.unrendered) > 0 {
 		r.writeSummary(w)
 	}
 }
@@ -81,8 +82,11 @@ func (r *result) writeNotes(w io.Writer, kind convert.NoteKind, heading string, 
 	var notes human.Groups
 	for _, d := range r.Drafts {
 		for _, n := range d.Notes {
-			if n.Kind == kind {
-				notes.Add(n.Text, d.Source.String())
+			if n.Kind != kind {
+				continue
+			}
+			for _, source := range d.SourcesOf(n) {
+				notes.Add(n.Text, source)
 			}
 		}
 	}
@@ -134,13 +138,19 @@ If a manifest or chart sets the replica count of the workload, see docs/tasks/gi
 `, kubectl, name, binding, old)
 }
 
+// firstSourceWith names a source that has a note of the kind. The draft must have such a note.
+func firstSourceWith(d *convert.Draft, kind convert.NoteKind) string {
+	first := slices.IndexFunc(d.Notes, func(n convert.Note) bool { return n.Kind == kind })
+	return d.SourcesOf(d.Notes[first])[0]
+}
+
 func (r *result) writeSummary(w io.Writer) {
 	var review, setUp []string
 	for _, d := range r.Drafts {
 		if d.Has(convert.NeedsReview) {
-			review = append(review, d.Source.String())
+			review = append(review, firstSourceWith(d, convert.NeedsReview))
 		} else if d.Has(convert.Prerequisite) {
-			setUp = append(setUp, d.Source.String())
+			setUp = append(setUp, firstSourceWith(d, convert.Prerequisite))
 		}
 	}
 	fmt.Fprintf(w, "\nSummary\n  Ready to apply: %d\n", len(r.Drafts)-len(review)-len(setUp))
