@@ -50,10 +50,11 @@ func (an *analysis) proposeMinimum(ctx context.Context, tuner *tune.Tuner, found
 	saved := advised.Week.MeanReplicas() - lower.Week.MeanReplicas()
 	proposal := &result.LowerMinimum{
 		From: today.Settings.MinReplicas, To: lower.Settings.MinReplicas, SavedReplicas: saved, SavedCores: saved * an.pods.cores(),
-		Changes: changes(an.settings(today.Settings, today.Settings), an.settings(today.Settings, lower.Settings)),
-		Bets:    an.betsOf(found, lower),
+		Changes:   changes(an.settings(today.Settings, today.Settings), an.settings(today.Settings, lower.Settings)),
+		Bets:      an.betsOf(found, lower),
+		IsAllowed: an.LowestMinimum != 0,
 	}
-	if an.result.LowerMinimum = proposal; an.LowestMinimum == 0 || len(proposal.Bets) > 0 {
+	if an.result.LowerMinimum = proposal; !proposal.IsAllowed || len(proposal.Bets) > 0 {
 		return nil
 	}
 	if proposal.Manifest, err = an.ownManifest(today.Settings, lower.Settings); err != nil {

@@ -10,10 +10,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/lint"
 	"example.com/platform/autoscale-operator/internal/ceiling"
 	"example.com/platform/autoscale-operator/scaling"
 	"example.com/platform/autoscale-operator/scaling/kubepods"
@@ -133,8 +133,7 @@ func (p *pods) maxUnavailable() (share float64, count int32) {
 // allowsEviction reports whether every PodDisruptionBudget lets one of so many pods be evicted.
 func (p *pods) allowsEviction(replicas int32) bool {
 	return !slices.ContainsFunc(p.budgets, func(b policyv1.PodDisruptionBudget) bool {
-		needed, err := intstr.GetScaledValueFromIntOrPercent(b.Spec.MinAvailable, int(replicas), true)
-		return err == nil && needed >= int(replicas)
+		return !lint.AllowsEviction(&b.Spec, int(replicas))
 	})
 }
 

@@ -59,7 +59,10 @@ func (w *Workload) actions() (all []Action) {
 	for _, f := range w.Findings {
 		a := Action{Topic: string(f.Kind), Text: f.Summary}
 		if l := w.LowerMinimum; l != nil && len(l.Bets) == 0 && f.Kind == AtMinimum {
-			a.Text, a.SavedCores = fmt.Sprintf("minimum %d -> %d, with --lowest-minimum", l.From, l.To), l.SavedCores
+			a.Text, a.SavedCores = fmt.Sprintf("minimum %d -> %d", l.From, l.To), l.SavedCores
+			if !l.IsAllowed {
+				a.Text += ", with --lowest-minimum"
+			}
 		}
 		all = append(all, a)
 	}

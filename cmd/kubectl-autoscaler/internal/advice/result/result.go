@@ -216,6 +216,8 @@ type LowerMinimum struct {
 	Changes []string `json:"changes"`
 	// Bets is empty unless the fewer pods need more CPU than they have shown.
 	Bets []Bet `json:"bets,omitempty"`
+	// IsAllowed is true if --lowest-minimum was given.
+	IsAllowed bool `json:"-"`
 	// Manifest applies the changes. It is empty without --lowest-minimum or if there are Bets, and so is Excerpt.
 	Manifest string `json:"manifest,omitempty"`
 	Excerpt  string `json:"-"`

@@ -32,9 +32,9 @@ func (l *LowerMinimum) Describe() string {
 	if len(l.Bets) > 0 {
 		text = "Proposal: " + text + describeBets(l.Bets) + " With -o yaml, this minimum is written only if you pass the result of a load test as --capacity, for this autoscaler alone."
 	}
-	if l.Manifest == "" {
+	if !l.IsAllowed {
 		text += fmt.Sprintf(" The current minimum may be meant for an event that the history does not show, such as a failover. A lower one therefore needs --lowest-minimum %d.", l.To)
-	} else {
+	} else if l.Manifest != "" {
 		text += " As --lowest-minimum allows, -o yaml writes it."
 	}
 	return text

@@ -177,6 +177,7 @@ func TestLowestMinimum(t *testing.T) {
 		assert.Empty(t, o.out)
 		assert.Contains(t, o.err, "written only if you pass the result of a load test as --capacity")
 		assert.NotRegexp(t, "unused|waste", o.err)
+		assert.NotContains(t, o.err, "needs --lowest-minimum")
 		assert.Empty(t, run(t, pinned, rush, "-o=yaml", "--lowest-minimum=2", "--capacity=20%").out)
 	})
 	t.Run("is confirmed by the very capacity that it asks for", func(t *testing.T) {
@@ -190,6 +191,12 @@ func TestLowestMinimum(t *testing.T) {
 			asked := regexp.MustCompile(`A minimum of (\d+) instead.*? work at (\d+%)`).FindStringSubmatch(run(t, pinned, load).prose())
 			require.NotNil(t, asked)
 			assert.Contains(t, run(t, pinned, load, "-o=yaml", "--lowest-minimum=2", "--capacity="+asked[2]).out, "minReplicas: "+asked[1]+"\n")
+		}
+	})
+	t.Run("is not proposed under a PodDisruptionBudget that allows no eviction at all", func(t *testing.T) {
+		for _, limit := range []string{"minAvailable: 100%", "maxUnavailable: 0"} {
+			budget := file(t, "pdb.yaml", "{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: web, namespace: shop}, spec: {"+limit+", selector: {matchLabels: {app: web}}}}")
+			assert.Empty(t, run(t, pinned, "-f", budget, idle, tested, "-o=yaml", "--lowest-minimum=2").out, limit)
 		}
 	})
 	t.Run("leaves room for a PodDisruptionBudget", func(t *testing.T) {
