@@ -34,7 +34,7 @@ func (r *repository) read(ctx context.Context, files *input.Files, stdin io.Read
 	if set.Empty() {
 		return nil, fmt.Errorf("no objects were read from %s; check the command before the pipe", strings.Join(files.Names, ", "))
 	}
-	wide := &manifest.Set{Documents: slices.Clone(set.Documents), Errors: slices.Clone(set.Errors), Kustomizations: set.Kustomizations}
+	wide := &manifest.Set{Documents: slices.Concat(set.Documents, set.Templated()), Errors: slices.Clone(set.Errors), Kustomizations: set.Kustomizations}
 	builds, err := kustomize.Render(ctx, source, set)
 	if err != nil {
 		return nil, err

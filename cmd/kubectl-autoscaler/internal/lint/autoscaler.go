@@ -123,6 +123,9 @@ type trigger struct {
 }
 
 func (a *autoscaler) readScaledObject() {
+	if a.Object.GroupVersionKind().Group == keda1Group {
+		a.target.Name = textAt(a.Document, "spec", "scaleTargetRef", "deploymentName")
+	}
 	a.target.APIVersion = cmp.Or(a.target.APIVersion, workload.Deployment.APIVersion)
 	a.target.Kind = cmp.Or(a.target.Kind, workload.Deployment.Kind)
 	a.minimum = cmp.Or(fieldsAt[scalar](a.Document, "spec", "idleReplicaCount"), fieldsAt[scalar](a.Document, "spec", "minReplicaCount")).count(0)

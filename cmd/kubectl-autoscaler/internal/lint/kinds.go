@@ -33,6 +33,7 @@ const (
 	appsGroup     = "apps"
 	argoGroup     = "argoproj.io"
 	fluxGroup     = "kustomize.toolkit.fluxcd.io"
+	keda1Group    = "keda.k8s.io"
 	daemonSetKind = "DaemonSet"
 )
 
@@ -40,6 +41,7 @@ var roles = map[schema.GroupKind]role{
 	input.KindNamed(input.KindAutoScaler).GroupKind():   roleAutoscaler,
 	input.KindNamed(input.KindHPA).GroupKind():          roleAutoscaler,
 	input.KindNamed(input.KindScaledObject).GroupKind(): roleAutoscaler,
+	{Group: keda1Group, Kind: input.KindScaledObject}:   roleAutoscaler,
 
 	{Group: "policy", Kind: "PodDisruptionBudget"}:               roleBudget,
 	{Group: "autoscaling.k8s.io", Kind: "VerticalPodAutoscaler"}: roleVertical,

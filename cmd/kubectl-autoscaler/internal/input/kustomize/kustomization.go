@@ -130,6 +130,9 @@ func (l *loader) parse(k *kustomization) *types.Kustomization {
 		err = manifest.CheckAliases(text)
 	}
 	k.isOurs = l.source.Mentions(text)
+	if err == nil {
+		text, err = l.upgradePatches(text)
+	}
 	var spec types.Kustomization
 	if err == nil {
 		// After an unknown field, the references still show whether the error concerns us.
@@ -149,6 +152,27 @@ func (l *loader) parse(k *kustomization) *types.Kustomization {
 		k.counts = parseCounts(text)
 	}
 	return &spec
+}
+
+var (
+	patchesKeyPattern = regexp.MustCompile(`(?m)^patches:`)
+	errOldPatches     = errors.New(`patches lists plain file names, which Kustomize 5 rejects; write each as "- path: FILE"`)
+)
+
+// upgradePatches lets a partial survey read file names under patches as Kustomize 4 did, as patchesStrategicMerge.
+func (l *loader) upgradePatches(text []byte) ([]byte, error) {
+	var old struct {
+		Patches []string `json:"patches"`
+	}
+	// An empty entry is decoded as an empty string, but Kustomize 5 reads it too.
+	isOld := yaml.Unmarshal(text, &old) == nil && cmp.Or(old.Patches...) != ""
+	switch {
+	case !isOld:
+		return text, nil
+	case l.isPartial:
+		return patchesKeyPattern.ReplaceAll(text, []byte("patchesStrategicMerge:")), nil
+	}
+	return text, errOldPatches
 }
 
 // removeGenerators removes what needs Helm, a plugin, or a file that is kept out of the repository. Validators cannot

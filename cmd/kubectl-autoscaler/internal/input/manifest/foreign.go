@@ -124,6 +124,8 @@ func (s *Source) forgives(set *Set, c chunk, e ReadError) bool {
 	case templatePattern.Match(c.text):
 		if isOfKind(c.text, s.isNoted) {
 			set.addNote(Position{File: e.File, Line: c.line, Column: 1}, templateNote)
+		} else {
+			s.addTemplated(set, e.File, c)
 		}
 	case isOfKind(c.text, s.Ours):
 		return false

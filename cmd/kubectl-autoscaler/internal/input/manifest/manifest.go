@@ -100,6 +100,8 @@ type Set struct {
 	// Sections have the whole input, if the source keeps its text.
 	Sections []Section
 
+	// templated has the objects that Templated returns, under limits of their own. It may be nil.
+	templated *Set
 	// folder is the argument that is being walked. forgives reports whether to drop an error of the current document.
 	folder   string
 	forgives func(ReadError) bool
