@@ -72,14 +72,41 @@ func faultOf(i *item, f *Finding) fault {
 	return id
 }
 
+// missingRequests has the requests that have been reported. Each is one fault of its workload, however many autoscalers
+// need it.
+type missingRequests map[missingRequest]bool
+
+type missingRequest struct {
+	workload       manifest.Position
+	name, resource string
+	isAccepted     bool
+}
+
+// add reports whether any of a finding's requests is new.
+func (m missingRequests) add(f *Finding, workload *manifest.Document, resources ...string) bool {
+	before := len(m)
+	for _, resource := range resources {
+		m[missingRequest{workload.Position, workload.Object.GetName(), resource, f.Reason != ""}] = true
+	}
+	return len(m) > before
+}
+
+// resourceOf returns the resource that the webhook's warning about a missing request names.
+func resourceOf(f *Finding) string { return missingRequestPattern.FindStringSubmatch(f.Message)[1] }
+
 // addFaults returns the items, with one more for each fault that they do not report yet.
 func (r *repository) addFaults(items []*item, faults []lint.Finding) []*item {
 	reported, admitted := map[fault]bool{}, map[*manifest.Document]*item{}
+	requests := missingRequests{}
 	for _, i := range items {
 		r.removeSuppliedRequests(i)
 		for n := range i.findings {
-			i.accept(&i.findings[n])
-			reported[faultOf(i, &i.findings[n])] = true
+			f := &i.findings[n]
+			i.accept(f)
+			reported[faultOf(i, f)] = true
+			if f.Check == lint.MissingRequest && i.related != nil {
+				requests.add(f, i.related, resourceOf(f))
+			}
 		}
 		if i.kind != nil {
 			admitted[i.Document] = i
@@ -92,6 +119,9 @@ func (r *repository) addFaults(items []*item, faults []lint.Finding) []*item {
 			continue
 		}
 		i := newFaultItem(found, namespace)
+		if found.Check == lint.MissingRequest && !requests.add(&i.findings[0], found.Related, found.Resources...) {
+			continue
+		}
 		if id := faultOf(i, &i.findings[0]); !reported[id] {
 			reported[id], added = true, append(added, i)
 		}
@@ -122,7 +152,7 @@ func newFaultItem(found lint.Finding, defaultNamespace string) *item {
 // removeSuppliedRequests removes the warnings about requests that a LimitRange adds, which the webhook does not read.
 func (r *repository) removeSuppliedRequests(i *item) {
 	i.findings = slices.DeleteFunc(i.findings, func(f Finding) bool {
-		return f.Check == lint.MissingRequest && r.linter.HasDefaultRequest(i.Document, missingRequestPattern.FindStringSubmatch(f.Message)[1])
+		return f.Check == lint.MissingRequest && r.linter.HasDefaultRequest(i.Document, resourceOf(&f))
 	})
 }
 

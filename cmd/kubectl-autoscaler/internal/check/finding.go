@@ -169,10 +169,10 @@ func (r *Report) Count(level Level) int {
 	return n
 }
 
-// HasFaults reports whether a named check has a finding. A missing target is a fault only if the files are complete,
-// because a chart or an operator usually creates it.
-func (r *Report) HasFaults(isComplete bool) bool {
-	return slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.Check != "" && (isComplete || f.Check != lint.MissingTarget) })
+// IsFault reports whether the finding is that of a named check. A missing target is a fault only if the files are
+// complete, because a chart or an operator usually creates it.
+func (f *Finding) IsFault(isComplete bool) bool {
+	return f.Check != "" && (isComplete || f.Check != lint.MissingTarget)
 }
 
 // separateAccepted moves the accepted findings to their own list.

@@ -22,7 +22,7 @@ type deployer struct {
 	rules     []ignoreRule
 }
 
-// ignoreRule selects workloads, and fields of them that are not applied.
+// ignoreRule selects workloads, and fields of them that a deployer ignores.
 type ignoreRule struct {
 	selects func(*target) bool
 	// hasName is true if it selects workloads by name.
@@ -31,6 +31,10 @@ type ignoreRule struct {
 	fields []string
 	// followsHPA is true if it also covers the fields that the HPA controller has written.
 	followsHPA bool
+	// isDiffOnly is true without RespectIgnoreDifferences, because every sync then still applies the fields.
+	isDiffOnly bool
+	// source is the deployer's manifest.
+	source *manifest.Document
 }
 
 func newDeployer(o *object) deployer {
@@ -44,6 +48,8 @@ func newDeployer(o *object) deployer {
 	}
 	return fieldsAt[application](o.Document, "spec").deployer()
 }
+
+const respectOption = "RespectIgnoreDifferences=true"
 
 type application struct {
 	Source      applicationSource   `json:"source"`
@@ -71,12 +77,8 @@ type ignoredDifference struct {
 	ManagedFieldsManagers []string `json:"managedFieldsManagers"`
 }
 
-// deployer has no rules without RespectIgnoreDifferences, because every sync then applies the ignored fields.
 func (a application) deployer() deployer {
 	d := deployer{namespace: a.Destination.Namespace}
-	if !slices.Contains(a.SyncPolicy.SyncOptions, "RespectIgnoreDifferences=true") {
-		return d
-	}
 	for _, source := range append(a.Sources, a.Source) {
 		if source.Path != "" {
 			d.paths = append(d.paths, source.Path)
@@ -86,6 +88,7 @@ func (a application) deployer() deployer {
 		d.rules = append(d.rules, ignoreRule{
 			selects: i.selects, hasName: i.Name != "", fields: slices.Concat(i.JSONPointers, i.JQPathExpressions),
 			followsHPA: slices.Contains(i.ManagedFieldsManagers, "kube-controller-manager"),
+			isDiffOnly: !slices.Contains(a.SyncPolicy.SyncOptions, respectOption),
 		})
 	}
 	return d

@@ -39,6 +39,8 @@ type Finding struct {
 	Field, Message string
 	// Related is the other object that is involved, or nil.
 	Related *manifest.Document
+	// Resources are those whose request Related lacks, for MissingRequest.
+	Resources []string
 }
 
 // Sentence returns the finding for a reader who does not see its position.

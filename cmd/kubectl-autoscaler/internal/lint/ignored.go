@@ -37,6 +37,9 @@ func newIgnoreRules(objects []*object) ignoreRules {
 	all := ignoreRules{}
 	for _, o := range objects {
 		d := newDeployer(o)
+		for n := range d.rules {
+			d.rules[n].source = o.Document
+		}
 		for _, r := range d.reaches(o, known) {
 			all[r] = append(all[r], d.rules...)
 		}
@@ -78,6 +81,11 @@ func folderRuns(dir string) []string {
 
 // cover reports whether a rule keeps a workload's count from being applied.
 func (all ignoreRules) cover(w *target, hasAutoScaler bool) bool {
+	return all.find(w, hasAutoScaler, func(r ignoreRule) bool { return !r.isDiffOnly }) != nil
+}
+
+// find returns the first wanted rule that ignores a workload's count, or nil.
+func (all ignoreRules) find(w *target, hasAutoScaler bool, isWanted func(ignoreRule) bool) *ignoreRule {
 	dir := filepath.Dir(w.path)
 	reaches := []reach{{}, {namespace: w.namespace}}
 	if w.namespace == "" {
@@ -89,7 +97,12 @@ func (all ignoreRules) cover(w *target, hasAutoScaler bool) bool {
 	pointer, expression := "/"+strings.ReplaceAll(w.replicasField, ".", "/"), "."+w.replicasField
 	isCount := func(field string) bool { return field == pointer || strings.Contains(field, expression) }
 	covers := func(r ignoreRule) bool {
-		return (r.followsHPA && !hasAutoScaler || slices.ContainsFunc(r.fields, isCount)) && r.selects(w)
+		return isWanted(r) && (r.followsHPA && !hasAutoScaler || slices.ContainsFunc(r.fields, isCount)) && r.selects(w)
 	}
-	return slices.ContainsFunc(reaches, func(r reach) bool { return slices.ContainsFunc(all[r], covers) })
+	for _, r := range reaches {
+		if n := slices.IndexFunc(all[r], covers); n >= 0 {
+			return &all[r][n]
+		}
+	}
+	return nil
 }

@@ -18,7 +18,7 @@ func (l *Linter) checkReplicas(a *autoscaler) []Finding {
 	if a.isOurs() {
 		verb = "will own"
 	}
-	message := fmt.Sprintf("%s %s this count; %s", describe(a.Document), verb, w.countAdvice(a.atZero))
+	message := fmt.Sprintf("%s %s this count; %s", describe(a.Document), verb, w.countAdvice(a.atZero)) + l.syncAdvice(w, a.isOurs())
 	for _, other := range a.copies[1:] {
 		if other.Position != w.Position {
 			message += "; the workload's other copies set it too, as in " + other.File
@@ -36,7 +36,17 @@ func (l *Linter) AppliesCount(d *manifest.Document) bool {
 
 // CountAdvice says what to do about a workload for which AppliesCount is true.
 func (l *Linter) CountAdvice(a *v1alpha1.AutoScaler, d *manifest.Document) string {
-	return l.newTarget(l.objectOf(d)).countAdvice(effectOfZero(a))
+	w := l.newTarget(l.objectOf(d))
+	return w.countAdvice(effectOfZero(a)) + l.syncAdvice(w, true)
+}
+
+// syncAdvice continues the advice on a count that Argo CD ignores but still applies. It is empty for any other count.
+func (l *Linter) syncAdvice(w *target, hasAutoScaler bool) string {
+	rule := l.ignoreRules.find(w, hasAutoScaler, func(r ignoreRule) bool { return r.isDiffOnly })
+	if rule == nil {
+		return ""
+	}
+	return fmt.Sprintf("; %s ignores it only in its diff, so you can instead add %s to its syncOptions", describe(rule.source), respectOption)
 }
 
 // objectOf also accepts a document that the linter has only in its rendered form.

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/go-logr/logr"
@@ -113,8 +114,8 @@ func (o *options) flags(c *cobra.Command) {
 	f.BoolVar(&o.strict, "warnings-as-errors", false, "Exit with status 1 if there are warnings.")
 	f.BoolVar(&o.failsOnChecks, "checks-as-errors", false, "Exit with status 1 if a named check, such as sets-replicas, has a finding. Other notes and warnings still pass.")
 	f.StringVarP(&o.output, "output", "o", "text", "Output format: text, json, github (GitHub Actions annotations) or sarif (2.1.0).")
-	_ = c.MarkFlagFilename("filename", "yaml", "yml", "json")                                                         // the flag is there
-	_ = c.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(formats(), cobra.ShellCompDirectiveNoFileComp)) // likewise
+	_ = c.MarkFlagFilename("filename", "yaml", "yml", "json")                                                           // the flag is there
+	_ = c.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(o.formats(), cobra.ShellCompDirectiveNoFileComp)) // likewise
 	var cluster pflag.FlagSet
 	o.Kube.Add(&cluster)
 	cluster.VisitAll(func(flag *pflag.Flag) {
@@ -128,13 +129,16 @@ func (o *options) flags(c *cobra.Command) {
 	}
 }
 
+// failsOn reports whether --checks-as-errors fails the run for a finding.
+func (o *options) failsOn(f check.Finding) bool { return o.failsOnChecks && f.IsFault(o.Complete) }
+
 func (o *options) run(ctx context.Context, streams cli.Streams) error {
-	write, known := writers[o.output]
+	write, known := o.writers()[o.output]
 	switch {
 	case len(o.Files.Names) == 0:
 		return errors.New("nothing to validate; name a file or a folder, or - for the standard input")
 	case !known:
-		return fmt.Errorf("--output %q is not supported; use one of %s", o.output, strings.Join(formats(), ", "))
+		return fmt.Errorf("--output %q is not supported; use one of %s", o.output, strings.Join(o.formats(), ", "))
 	}
 	// Discard the webhooks' logs, which repeat their responses.
 	report, failed := o.Run(log.IntoContext(ctx, logr.Discard()), streams)
@@ -152,7 +156,7 @@ func (o *options) run(ctx context.Context, streams cli.Streams) error {
 		return failed
 	case report.Count(check.LevelError) > 0, o.strict && report.Count(check.LevelWarning) > 0:
 		return cli.ErrFound
-	case o.failsOnChecks && report.HasFaults(o.Complete):
+	case slices.ContainsFunc(report.Findings, o.failsOn):
 		fmt.Fprintln(streams.Err, "--checks-as-errors: a named check has a finding")
 		return cli.ErrFound
 	}

@@ -229,6 +229,54 @@ func TestChecksInRepositories(t *testing.T) {
 	}
 }
 
+func TestMissingRequest(t *testing.T) {
+	dryRun := webCPU + "  dryRun: true\n"
+	onMemory := hpaWith("metrics: [{type: Resource, resource: {name: memory, target: {type: Utilization, averageUtilization: 50}}}]")
+	accepting := withMetadata(dryRun, "name: web, annotations: {accept.autoscale.example.com/missing-request: only a trial}")
+	for name, tc := range map[string]struct {
+		files tree
+		want  int
+	}{
+		"once for an HPA and its dry run":       {oneFile(unrequested, hpaWith(), dryRun), 1},
+		"once for both in an overlay":           {baseOf(tree{"a/kustomization.yaml": onBase + "namespace: a"}, unrequested, hpaWith(), dryRun), 1},
+		"once for both in another folder":       {tree{"apps/a.yaml": unrequested, "scaling/a.yaml": joined(hpaWith(), dryRun)}, 1},
+		"for each resource":                     {oneFile(unrequested, onMemory, dryRun), 2},
+		"for each copy of the workload":         {tree{"a/a.yaml": joined(unrequested, hpaWith()), "b/a.yaml": joined(unrequested, dryRun)}, 2},
+		"for the HPA if the dry run accepts it": {oneFile(unrequested, hpaWith(), accepting), 1},
+	} {
+		t.Run("is reported "+name, func(t *testing.T) {
+			enter(t, tc.files)
+			assert.Equal(t, tc.want, strings.Count(faultsIn(t, "."), "missing-request"))
+		})
+	}
+}
+
+func TestCountAdvice(t *testing.T) {
+	for kind, scaler := range map[string]string{"an HPA": hpaWith(), "an AutoScaler": webCPU} {
+		t.Run("names the sync option that the Application of "+kind+" lacks", func(t *testing.T) {
+			_, out, _ := run(t, joined(counted, scaler, applicationWith(ignoring)), "-", "-n", "default")
+			assert.Regexp(t, `Application "web" ignores it only.*RespectIgnoreDifferences=true`, out)
+		})
+	}
+	t.Run("does not name it if the Application ignores another field", func(t *testing.T) {
+		_, out, _ := run(t, joined(counted, hpaWith(), applicationWith(edited(ignoring, "replicas", "paused"))), "-", "-n", "default")
+		assert.Contains(t, out, "owns this count; remove it")
+	})
+}
+
+func TestGitHubLevels(t *testing.T) {
+	for name, tc := range map[string]struct{ text, flag, want string }{
+		"a fault that fails the run is an error": {joined(counted, hpaWith()), "--checks-as-errors", "::error "},
+		"a fault that passes is a notice":        {joined(counted, hpaWith()), "--warnings-as-errors", "::notice "},
+		"a missing target stays a notice":        {webCPU, "--checks-as-errors", "::notice "},
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, out, _ := run(t, tc.text, "-", "-n", "shop", "-o", "github", tc.flag)
+			assert.Regexp(t, "^"+tc.want, out)
+		})
+	}
+}
+
 func TestStrictRunsStillPass(t *testing.T) {
 	for name, tc := range map[string]struct {
 		files tree

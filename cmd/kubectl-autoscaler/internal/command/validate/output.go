@@ -14,11 +14,13 @@ import (
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
 )
 
-var writers = map[string]func(io.Writer, *check.Report) error{
-	"text": writeText, "json": writeJSON, "github": writeGitHub, "sarif": writeSARIF,
+func (o *options) writers() map[string]func(io.Writer, *check.Report) error {
+	return map[string]func(io.Writer, *check.Report) error{
+		"text": writeText, "json": writeJSON, "github": o.writeGitHub, "sarif": writeSARIF,
+	}
 }
 
-func formats() []string { return slices.Sorted(maps.Keys(writers)) }
+func (o *options) formats() []string { return slices.Sorted(maps.Keys(o.writers())) }
 
 func summary(r *check.Report) string {
 	read := fmt.Sprintf("%s checked in %s, %d of other kinds", human.Count(r.Checked, "object"), human.Count(r.Files, "file"), r.Ignored)
@@ -141,13 +143,18 @@ var (
 	commandProperty = strings.NewReplacer("%", "%25", "\r", "%0D", "\n", "%0A", ":", "%3A", ",", "%2C")
 )
 
-func writeGitHub(out io.Writer, r *check.Report) error {
+// writeGitHub annotates the faults that fail the run as errors, so that a pull request shows why it failed.
+func (o *options) writeGitHub(out io.Writer, r *check.Report) error {
 	var b strings.Builder
 	roots := checkouts{}
 	commands := map[check.Level]string{check.LevelError: "error", check.LevelWarning: "warning", check.LevelNote: "notice"}
 	for i := range r.Findings {
 		f := &r.Findings[i]
-		fmt.Fprintf(&b, "::%s file=%s", commands[f.Level], commandProperty.Replace(roots.relative(f.Position.File)))
+		level := f.Level
+		if o.failsOn(*f) {
+			level = check.LevelError
+		}
+		fmt.Fprintf(&b, "::%s file=%s", commands[level], commandProperty.Replace(roots.relative(f.Position.File)))
 		if f.Position.Line > 0 {
 			fmt.Fprintf(&b, ",line=%d,col=%d", f.Position.Line, f.Position.Column)
 		}
