@@ -19,7 +19,7 @@ func (d *Decision) fallBack(p *Policy, o *Observation, m *Memory) {
 		m.InvalidSince = o.Now
 	}
 	floor := min(p.Fallback.FloorReplicas, p.MaxReplicas)
-	if floor <= o.Current {
+	if floor <= o.Current || floor < d.Replicas {
 		return
 	}
 	if due := m.InvalidSince.Add(p.Fallback.After); o.Now.Before(due) {

@@ -113,3 +113,10 @@ func TestAfterTheFloorAWholeWindowIsWaitedBeforeAnyScaleDown(t *testing.T) {
 	assert.LessOrEqual(t, down, recovery+usualWindow)
 	assert.Equal(t, int32(4), l.current)
 }
+
+func TestTheFloorDoesNotDelayAHigherMinimum(t *testing.T) {
+	l := newLoop(floored(5, scaling.Behavior{}), 2)
+	l.run(0, 5*time.Minute-poll, failed)
+	l.policy.MinReplicas = 10
+	assert.Equal(t, int32(10), l.at(5*time.Minute, failed).Replicas)
+}
