@@ -15,7 +15,7 @@ import (
 // causes complete a sentence that begins with "pods". Each also says what ends the problem.
 var causes = map[scaling.PodProblem]string{
 	scaling.ProblemNone:          "are missing or not Ready; the workload's events and kubectl get pods show why",
-	scaling.ProblemNoRoom:        "have no room; add nodes or quota, or see kubectl describe pod for what the scheduler lacks",
+	scaling.ProblemNoRoom:        "have no room; add nodes or quota, and see kubectl get events for what is lacking",
 	scaling.ProblemTurnedUnready: "that were Ready now fail their readiness probe; check their load and what they depend on",
 	scaling.ProblemTooSlow:       "have not become Ready within podWarmupSeconds; raise that field if they need longer to start",
 	scaling.ProblemRejected:      "are rejected by the API server; the workload's condition ReplicaFailure says what to correct",

@@ -16,6 +16,7 @@ import (
 	"example.com/platform/autoscale-operator/controller/internal/apierror"
 	"example.com/platform/autoscale-operator/controller/internal/memo"
 	"example.com/platform/autoscale-operator/controller/internal/retry"
+	"example.com/platform/autoscale-operator/controller/internal/target"
 	"example.com/platform/autoscale-operator/scaling"
 	"example.com/platform/autoscale-operator/scaling/kubepods"
 	"example.com/platform/autoscale-operator/scaling/prometheus"
@@ -99,6 +100,9 @@ func (r *Reader) findSelector(ctx context.Context, e *reading) scaling.Sample {
 		known.Set(memo.VersionOf(w), selector)
 	}
 	if e.selector = known.Value(); known.Value() == nil {
+		if e.Now.Sub(e.Target.Created) < target.SetupTime {
+			return invalid(v1alpha1.ReasonAwaitingSamples, "waiting for the workload's selector")
+		}
 		return invalid(v1alpha1.ReasonInvalidSelector, fmt.Sprintf("the %s has no valid selector, so its pods are unknown; "+
 			"give spec.selector matchLabels or, for a custom resource, set labelSelectorPath in its CRD", e.Target.Key.Kind()))
 	}

@@ -150,7 +150,7 @@ func (o *Outcome) noMetricMessage() string {
 func (o *Outcome) targetAvailable() metav1.Condition {
 	switch {
 	case o.Target.Missing != "":
-		return condition.False(o.Target.Missing, o.Target.Message)
+		return o.missingTarget()
 	case o.Target.UID == "":
 		return condition.NotEvaluated
 	case o.Stopped():
@@ -159,6 +159,14 @@ func (o *Outcome) targetAvailable() metav1.Condition {
 		return condition.False(v1alpha1.ReasonReplicaFailure, fmt.Sprintf("the %s cannot create all pods: %s", o.Target.Key.Kind(), o.Target.Failure))
 	}
 	return condition.True(v1alpha1.ReasonTargetFound, fmt.Sprintf("the %s exists", o.Target.Key.Kind()))
+}
+
+// missingTarget is Unknown while the deploy that created the AutoScaler may still be under way.
+func (o *Outcome) missingTarget() metav1.Condition {
+	if o.Now.Before(o.targetDue()) {
+		return condition.Unknown(o.Target.Missing, o.Target.Message)
+	}
+	return condition.False(o.Target.Missing, o.Target.Message)
 }
 
 // cannotCreatePods counts a full quota only if pods are reported as lacking outside a rollout. A healthy rollout runs
@@ -256,7 +264,7 @@ func (o *Outcome) ableToScale(bound *metav1.Condition) metav1.Condition {
 	case o.SpecError != nil:
 		return condition.False(v1alpha1.ReasonInvalidSpec, o.SpecError.Error())
 	case o.Target.Missing != "":
-		return condition.False(o.Target.Missing, o.Target.Message)
+		return o.missingTarget()
 	case apierrors.HasStatusCause(o.Err, corev1.NamespaceTerminatingCause):
 		return condition.False(v1alpha1.ReasonTargetTerminating, "the namespace is being deleted")
 	case apierrors.IsForbidden(o.Err):

@@ -73,6 +73,11 @@ func TestConditions(t *testing.T) {
 			o.endsBeforeClaim()
 			o.Target = target.Target{Missing: v1alpha1.ReasonTargetNotFound, Message: "there is none"}
 		}, "False/TargetNotFound | Unknown/NotEvaluated | False/TargetNotFound | Unknown/NotEvaluated | False/TargetNotFound"},
+		"no Deployment yet": {func(o *Outcome) {
+			o.endsBeforeClaim()
+			o.AutoScaler.CreationTimestamp = metav1.NewTime(o.Now.Add(-time.Second))
+			o.Target = target.Target{Missing: v1alpha1.ReasonTargetNotFound, Message: "there is none"}
+		}, "Unknown/TargetNotFound | Unknown/NotEvaluated | Unknown/TargetNotFound | Unknown/NotEvaluated | Unknown/TargetNotFound"},
 		"the API server fails": {func(o *Outcome) {
 			o.endsBeforeClaim()
 			o.Err = errors.New("connection refused")

@@ -30,9 +30,9 @@ func (o *Outcome) Events(next *v1alpha1.AutoScalerStatus) []events.Event {
 	recordSchedules(record, o.AutoScaler.Status.LastDecision, next.LastDecision)
 	for _, now := range next.Conditions {
 		was := meta.FindStatusCondition(o.AutoScaler.Status.Conditions, now.Type)
-		// A new workload gets its minimum before it can have a sample.
-		isFirstMinimum := now.Reason == scaling.RuleBelowMinReplicas && !meta.IsStatusConditionFalse(next.Conditions, v1alpha1.ConditionMetricsAvailable)
-		if isFirstMinimum || !transition(was, &now) {
+		// These rules also apply before a workload can have a sample.
+		lacksSample := now.Reason == scaling.RuleBelowMinReplicas || now.Reason == scaling.RuleActivityUnknown
+		if lacksSample && !meta.IsStatusConditionFalse(next.Conditions, v1alpha1.ConditionMetricsAvailable) || !transition(was, &now) {
 			continue
 		}
 		eventType := corev1.EventTypeNormal

@@ -79,15 +79,17 @@ func TestTheBeginAndTheEndOfAPauseAreEvents(t *testing.T) {
 	}
 }
 
-func TestBelowMinReplicasEvent(t *testing.T) {
-	warns := func(metrics *metav1.Condition) bool {
-		limited := conditionOf(v1alpha1.ConditionScalingLimited, "True", scaling.RuleBelowMinReplicas)
-		o := managing()
-		o.AutoScaler.Status.Conditions = []metav1.Condition{*metrics}
-		return len(o.Events(&v1alpha1.AutoScalerStatus{Conditions: []metav1.Condition{*metrics, *limited}})) > 0
+func TestEventsWithoutSample(t *testing.T) {
+	for _, rule := range []string{scaling.RuleBelowMinReplicas, scaling.RuleActivityUnknown} {
+		warns := func(metrics *metav1.Condition) bool {
+			limited := conditionOf(v1alpha1.ConditionScalingLimited, "True", rule)
+			o := managing()
+			o.AutoScaler.Status.Conditions = []metav1.Condition{*metrics}
+			return len(o.Events(&v1alpha1.AutoScalerStatus{Conditions: []metav1.Condition{*metrics, *limited}})) > 0
+		}
+		assert.False(t, warns(conditionOf(v1alpha1.ConditionMetricsAvailable, "Unknown", v1alpha1.ReasonAwaitingSamples)), rule)
+		assert.True(t, warns(conditionOf(v1alpha1.ConditionMetricsAvailable, "False", "NoData")), rule)
 	}
-	assert.False(t, warns(conditionOf(v1alpha1.ConditionMetricsAvailable, "Unknown", v1alpha1.ReasonAwaitingSamples)))
-	assert.True(t, warns(conditionOf(v1alpha1.ConditionMetricsAvailable, "False", "NoData")))
 }
 
 func TestSchedulesThatComeAndGoAreEvents(t *testing.T) {

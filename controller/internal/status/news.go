@@ -57,9 +57,11 @@ func isNews(before, next *v1alpha1.AutoScalerStatus, age time.Duration) bool {
 	}
 	was, is := ptr.Deref(before.RecommendedReplicas, 0), ptr.Deref(next.RecommendedReplicas, 0)
 	isMaterial := max(is-was, was-is) > max(1, was/2)
-	waitsForSettling := next.LastDecision.Rule == scaling.RulePodsSettling && before.LastDecision.Rule != scaling.RulePodsSettling
-	return age >= newsInterval && (isMaterial || waitsForSettling || !slices.Equal(failingMetrics(before), failingMetrics(next)))
+	waitsForPods := next.LastDecision.Rule != before.LastDecision.Rule && slices.Contains(waitsForPodsRules, next.LastDecision.Rule)
+	return age >= newsInterval && (isMaterial || waitsForPods || !slices.Equal(failingMetrics(before), failingMetrics(next)))
 }
+
+var waitsForPodsRules = []string{scaling.RulePodsSettling, scaling.RuleRolloutInProgress, scaling.RulePodsTurnedUnready}
 
 // isShort reports whether a limit keeps the count below the demand.
 func isShort(s *v1alpha1.AutoScalerStatus) bool {

@@ -17,6 +17,7 @@ import (
 	"example.com/platform/autoscale-operator/controller/internal/decide"
 	"example.com/platform/autoscale-operator/controller/internal/forecast"
 	"example.com/platform/autoscale-operator/controller/internal/retry"
+	"example.com/platform/autoscale-operator/controller/internal/target"
 	"example.com/platform/autoscale-operator/scaling"
 )
 
@@ -46,10 +47,18 @@ func (o *Outcome) failedAtZero() bool {
 	return o.Err != nil && !o.Claim.Checked && sameTarget && o.Target.Replicas == 0
 }
 
+// targetDue returns until when a missing workload or count may still come by itself, or the zero time.
+func (o *Outcome) targetDue() time.Time {
+	if o.Target.Missing != v1alpha1.ReasonTargetNotFound && o.Target.Missing != v1alpha1.ReasonReplicasNotSet {
+		return time.Time{}
+	}
+	return o.AutoScaler.CreationTimestamp.Add(target.SetupTime)
+}
+
 // NextChange returns the time until the outcome changes for a reason that neither a sample nor a watch reports:
 // the end of a pause, a schedule, a step that is allowed again. It is 0 if nothing is due.
 func (o *Outcome) NextChange() time.Duration {
-	next := retry.Earliest(o.Schedule.Change.Sub(o.Now), o.Decision.Recheck.Sub(o.Now), o.readyAt().Sub(o.Now))
+	next := retry.Earliest(o.Schedule.Change.Sub(o.Now), o.Decision.Recheck.Sub(o.Now), o.readyAt().Sub(o.Now), o.targetDue().Sub(o.Now))
 	if until := o.AutoScaler.Spec.PausedUntil; until != nil && o.Paused() {
 		next = retry.Earliest(next, until.Sub(o.Now))
 	}

@@ -21,6 +21,14 @@ func TestDuringRollout(t *testing.T) {
 		assert.Contains(t, o.scalingLimited().Message, "could leave no Ready pod")
 		assert.NotContains(t, o.scalingLimited().Message, "kubectl")
 	})
+	t.Run("shows within a minute that it holds the count", func(t *testing.T) {
+		before := &managing().AutoScaler.Status
+		before.LastDecision = &v1alpha1.DecisionTrace{Result: 1}
+		next := before.DeepCopy()
+		assert.False(t, isNews(before, next, newsInterval))
+		next.LastDecision.Rule = scaling.RuleRolloutInProgress
+		assert.True(t, isNews(before, next, newsInterval))
+	})
 	t.Run("does not fail a deploy because the quota is full", func(t *testing.T) {
 		o := managing()
 		o.Target.Failure = `pods "web-1" is forbidden: exceeded quota: pods, requested: pods=1, used: pods=8, limited: pods=8`

@@ -12,6 +12,10 @@ import (
 	"example.com/platform/autoscale-operator/binding/workload"
 )
 
+// SetupTime is how long a first deploy may take to complete a workload. Tools apply objects in any order, and a custom
+// resource gets its count and selector from its controller.
+const SetupTime = 10 * time.Second
+
 // Target is the workload of an AutoScaler.
 type Target struct {
 	// Key and Name identify it, whether or not it exists.

@@ -221,6 +221,7 @@ func TestFC13_AStoredValueThatWouldHangAParserIsReportedOnItsObject(t *testing.T
 	)
 	message := h.requireCondition(h.pollNamed("hangs"), v1alpha1.ConditionReady, metav1.ConditionFalse, v1alpha1.ReasonInvalidSpec)
 	assert.Contains(t, message, "spec.metrics[0].targetPerReplica: must be a number")
+	h.advance(time.Hour)
 	message = h.requireCondition(h.pollNamed("huge"), v1alpha1.ConditionReady, metav1.ConditionFalse, v1alpha1.ReasonTargetNotFound)
 	assert.Less(t, len(message), 5000)
 }

@@ -157,7 +157,8 @@ func TestAMissingTargetIsToldByOneEvent(t *testing.T) {
 	h := newHarness(t)
 	h.create(h.autoscaler().Obj())
 	h.poll()
-	h.next()
+	assert.Empty(t, h.events.take(), "the same deploy may be about to create it")
+	h.pollFor(2 * time.Minute)
 	assert.Equal(t, []string{fmt.Sprintf("Warning TargetNotFound there is no Deployment %q in namespace %q", "web", h.namespace)}, h.events.take())
 }
 

@@ -52,13 +52,6 @@ func (j judge) isTroubled(m *moment) bool {
 	return hasFault || startsTooSlowly || demand > j.bounds.high
 }
 
-// isTrue reports whether the test itself has given cause for a reason. It installs a custom resource without a
-// count, and sets that only afterwards.
-func (j judge) isTrue(reason string, at instant) bool {
-	justInstalled := slices.ContainsFunc(j.steps, func(s step) bool { return s.what == firstDeploy && at.wall.Sub(s.began) < time.Minute })
-	return reason == "ReplicasNotSet" && justInstalled || j.blamesMachine(reason, at)
-}
-
 // blamesMachine reports whether a reason is true because the test's own servers have just been too slow.
 func (j judge) blamesMachine(reason string, at instant) bool {
 	isAboutServers := slices.Contains([]string{"EvaluationFailed", "ScaleFailed", "Timeout", "StaleSample", "NoMeasuredPods", "ActivityUnknown"}, reason)
@@ -76,7 +69,7 @@ func (j judge) falseAlarms() []violation {
 	}
 	var alarms []string
 	for _, w := range j.warnings {
-		if w.wall.Before(healthy[len(healthy)-1].wall) && !j.isTrue(w.reason, w.instant) {
+		if w.wall.Before(healthy[len(healthy)-1].wall) && !j.blamesMachine(w.reason, w.instant) {
 			alarms = append(alarms, "the Warning "+w.reason)
 		}
 	}
@@ -84,7 +77,7 @@ func (j judge) falseAlarms() []violation {
 	for i := 1; i < len(healthy); i++ {
 		m, previous := &healthy[i], &healthy[i-1]
 		for _, c := range m.unhealthy {
-			if !j.isTrue(c.reason, m.instant) {
+			if !j.blamesMachine(c.reason, m.instant) {
 				alarms = append(alarms, c.String())
 			}
 		}
