@@ -30,6 +30,8 @@ const (
 	laterValues = "--set=certificates.mode=generated,metricProfiles.enabled=true"
 	// threeWayMerge makes Helm 4 patch objects as Helm 3 does.
 	threeWayMerge = "--server-side=false"
+	// storedDemand is the number of replicas that the workloads of the stored manifests need.
+	storedDemand = 4
 )
 
 // scenario is an install, an upgrade to the checkout and a rollback.
@@ -94,7 +96,7 @@ type trial struct {
 func (s scenario) install(t *testing.T, temporary ...string) *trial {
 	t.Helper()
 	p := newPlatform(t, map[string]string{string(s.from): s.from.Build(t, "manager")})
-	p.metrics.Value(4 * perReplica)
+	p.metrics.Value(storedDemand * perReplica)
 	p.helm("install", append(s.flags, s.from.Chart(t), "--create-namespace", "--set=image.tag="+string(s.from), p.endpoints("main"))...)
 	if s.upgradedBefore {
 		p.helm("upgrade", s.from.Chart(t), "--reuse-values")
@@ -378,6 +380,12 @@ func (p *platform) withSchedules() map[client.ObjectKey]bool {
 	return scheduled
 }
 
+// followsLoad reports whether a stored manifest's count may have fallen because it began above the demand, and
+// the default scale-down window has passed.
+func followsLoad(d *appsv1.Deployment) bool {
+	return d.Namespace != tenant && *d.Spec.Replicas >= storedDemand && time.Since(d.CreationTimestamp.Time) >= 5*time.Minute
+}
+
 // watchForDips follows every change of every Deployment until the returned check is called.
 func (p *platform) watchForDips() (check func()) {
 	scheduled := p.withSchedules()
@@ -393,7 +401,7 @@ func (p *platform) watchForDips() (check func()) {
 			if d, ok := event.Object.(*appsv1.Deployment); ok {
 				key := client.ObjectKeyFromObject(d)
 				becameIdle := *d.Spec.Replicas == 0 && slices.Contains([]string{idleDeployment, idlePaused, manifestZero}, d.Name)
-				if *d.Spec.Replicas < counts[key] && !becameIdle && !scheduled[key] {
+				if *d.Spec.Replicas < counts[key] && !becameIdle && !scheduled[key] && !followsLoad(d) {
 					dips = append(dips, fmt.Sprintf("%s: %s from %d to %d", time.Now().Format(time.TimeOnly), key, counts[key], *d.Spec.Replicas))
 				}
 				counts[key] = *d.Spec.Replicas
