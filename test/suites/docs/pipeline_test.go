@@ -43,7 +43,7 @@ func TestPipeline(t *testing.T) {
 	}
 	require.NoError(t, yaml.Unmarshal([]byte(read(t, "action.yml")), &action))
 	for name, tc := range map[string]struct{ paths, args, want string }{
-		"annotates faults and fails by default": {action.Inputs["paths"].Default, action.Inputs["args"].Default, `(?s)::notice file=my apps/faults.yaml,line=6.*status 1`},
+		"annotates faults and fails by default": {action.Inputs["paths"].Default, action.Inputs["args"].Default, `(?s)::error file=my apps/faults.yaml,line=6.*status 1`},
 		"takes a path per line":                 {"my apps/healthy.yaml\nmy apps/healthy-overlays\n", "--complete\n--checks-as-errors", `3 kustomizations rendered: .* 0 notes\n$`},
 		"only reports without flags":            {"my apps/faults.yaml", "", `7 notes\n$`},
 	} {
