@@ -39,6 +39,18 @@ func (d *Decision) compensate(p *Policy, o *Observation, m *Memory) {
 	d.freeze(p, o.Current)
 }
 
+// compensatedFloor returns how much of a raise has to stay while a fix rolls out:
+//
+//	floor = min(ceil(Desired * current / Ready), current)
+//
+// A lower count is split among the revisions by their size, so it takes its share of the Ready pods.
+func (d *Decision) compensatedFloor(o *Observation, m *Memory, start time.Duration) int32 {
+	if m.CompensatedFrom == 0 || d.NewestPods == nil || d.NewestPods.stalls(o.Now, start) {
+		return 0
+	}
+	return min(rawDemand(float64(d.Desired)*float64(o.Current)/float64(max(o.Rollout.Ready, 1))), o.Current)
+}
+
 // takeBackMemory times the steps in which a compensation is taken back.
 type takeBackMemory struct {
 	// blockedSince is the time since which the count has been too high for the room, and last that of the last step.

@@ -205,6 +205,31 @@ func TestCompensationAndRoom(t *testing.T) {
 	}
 }
 
+func TestFixAfterCompensation(t *testing.T) {
+	const fixed = podStartup + poll
+	for name, tc := range map[string]struct {
+		pod   scaling.Pod
+		load  float64
+		lasts time.Duration
+		want  int32
+	}{
+		"keeps the raise while the fix starts":            {booting, 1200, poll, 16},
+		"keeps it while the fix waits for the freed room": {unplaced, 1200, poll, 16},
+		"gives it up if that room does not come":          {unplaced, 1200, scaling.Patience, 12},
+		"keeps the share of Ready pods that a load needs": {booting, 500, 0, 8},
+	} {
+		t.Run(name, func(t *testing.T) {
+			l := rolling(perReplica100(scaling.Behavior{}), crashing)
+			l.run(0, podStartup, valid(1200))
+			require.EqualValues(t, 16, l.current)
+			tc.pod.Started, tc.pod.ReadyChanged = start.Add(fixed), start.Add(fixed)
+			l.show(append(copies(10, servingOld), copies(3, crashing)...), copies(3, tc.pod))
+			l.run(fixed, fixed+tc.lasts, valid(tc.load))
+			assert.Equal(t, tc.want, l.current)
+		})
+	}
+}
+
 func TestTotalWithUnreadyPods(t *testing.T) {
 	twoOfEightReady := func(p *scaling.Policy, others scaling.Pod) *loop {
 		l := zeroLoop(p, 8).show(append(copies(2, servingOld), copies(6, others)...), nil)

@@ -78,7 +78,7 @@ func (d *Decision) protectRollout(p *Policy, o *Observation, m *Memory) {
 	waited, start := o.Now.Sub(m.rollout.progressed), p.StartTime(r.MinReady)
 	d.NeedsPods = d.NeedsPods || d.Replicas < o.Current || waited >= min(start, Patience)
 
-	floor := d.rolloutFloor(o, start)
+	floor := max(d.rolloutFloor(o, start), d.compensatedFloor(o, m, start))
 	if d.awaitsLastScaleDown(o, o.Now.Sub(m.LastDown), start) {
 		floor = o.Current
 	}

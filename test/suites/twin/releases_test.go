@@ -43,6 +43,14 @@ var releaseCases = []twinCase{
 		want:  keepsServing(6, 8).servingLikeHPA(),
 	},
 	{
+		name:     "a release crashes under a total, and its fix starts slowly",
+		replicas: 8, load: 4.6, app: podmodel.Application{ReadyAfter: 40 * time.Second, MaxScheduled: 10}, metrics: []metric{served},
+		steps: []step{
+			configure(`{"podWarmupSeconds": 60}`), beginRollout(withFault(podmodel.CrashLoop)), outlastWindow, rollOut(withFault("")),
+		},
+		want: keepsServing(6, 8).servingLikeHPA(),
+	},
+	{
 		name:     "a release without a surge crashes in a full cluster, and is fixed",
 		replicas: 8, load: 4.6, app: roomFor(8),
 		steps: []step{beginRollout(withoutSurge, withFault(podmodel.CrashLoop)), outlastWindow, rollOut(withFault(""))},
