@@ -68,7 +68,7 @@ func (s *State) Observe(in *Input) metav1.Condition {
 		return c
 	}
 	for i := range in.Policy.Metrics {
-		if grown := s.plateaus[i].grown; !grown.IsZero() && in.Now.Sub(grown) >= patience {
+		if s.plateaus[i].confirmed {
 			return condition.False(v1alpha1.ReasonMetricNotFalling, fmt.Sprintf(
 				"more replicas have not lowered metric %q; unless the load has grown too, it does not depend on the number of pods, "+
 					"and the count will climb to maxReplicas: raise the target or the request, or scale on another metric", in.Policy.Metrics[i].Name))

@@ -16,6 +16,8 @@ type plateau struct {
 	// pods is the number at its start, and grown the time since which there are significantly more.
 	pods  int32
 	grown time.Time
+	// confirmed is set once that has lasted, and no replica is still to come. Saturated pods look the same until then.
+	confirmed bool
 }
 
 // observe returns the plateau that a load above the target continues or starts.
@@ -24,7 +26,7 @@ func (p plateau) observe(load float64, pods int32, now time.Time) plateau {
 	case p.pods == 0 || math.Abs(load-p.load) > sameLoad*p.load:
 		return plateau{load: load, pods: pods}
 	case float64(pods) < significantGrowth*float64(p.pods):
-		p.grown = time.Time{}
+		p.grown, p.confirmed = time.Time{}, false
 	case p.grown.IsZero():
 		p.grown = now
 	}
@@ -56,6 +58,8 @@ func (s *State) observePlateaus(in *Input) {
 		if isNew := next.load != s.plateaus[i].load; isNew {
 			next.pods = in.Target.Replicas // Pods that only replace others, as in a rollout, are no added replicas.
 		}
+		hasLasted := !next.grown.IsZero() && in.Now.Sub(next.grown) >= patience
+		next.confirmed = next.confirmed || hasLasted && pods >= in.Target.Replicas
 		s.plateaus[i] = next
 	}
 }
