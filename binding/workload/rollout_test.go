@@ -26,6 +26,7 @@ func TestRollout(t *testing.T) {
 		waits                bool
 	}{
 		"a Deployment with crashing new pods":    {deployment, 5, 2, 3, "", "unavailableReplicas: 2", true},
+		"the same, just after a scale-down":      {deployment, 9, 3, 6, "", "", true},
 		"a Deployment with rejected new pods":    {deployment, 4, 0, 4, "", "unavailableReplicas: 1", true},
 		"the same, paused":                       {deployment, 4, 0, 4, "paused: true", "unavailableReplicas: 1" + rejected, true},
 		"a paused Deployment that is healthy":    {deployment, 5, 2, 5, "paused: true", "", false},
