@@ -102,7 +102,8 @@ type BusyStatus struct {
 	// before the deadline.
 	// +optional
 	WaitingSince *metav1.Time `json:"waitingSince,omitempty"`
-	// aboveMaxSince is when busy pods began to keep the count above maxReplicas. This wait never starts again.
+	// aboveMaxSince is when busy pods began to keep the count above maxReplicas. Removing pods does not restart
+	// this wait, but a pause does.
 	// +optional
 	AboveMaxSince *metav1.Time `json:"aboveMaxSince,omitempty"`
 	// deadline is when busy pods are removed at the latest. It is set while they hold up a scale-down.

@@ -1492,8 +1492,9 @@ spec:
                   busyThreshold. While the replica count stays the same, it can be up to 5 minutes old.
                 properties:
                   aboveMaxSince:
-                    description: aboveMaxSince is when busy pods began to keep the
-                      count above maxReplicas. This wait never starts again.
+                    description: |-
+                      aboveMaxSince is when busy pods began to keep the count above maxReplicas. Removing pods does not restart
+                      this wait, but a pause does.
                     format: date-time
                     type: string
                   count:
