@@ -122,8 +122,10 @@ func (b *podsBench) promoteStandby(binary string) *env.Replica {
 
 func (b *podsBench) startReplica(binary, electionFlag string) *env.Replica {
 	b.Helper()
+	// By default, the logger drops lines if a message occurs more than 100 times in a second.
+	logEveryLine := []string{"--zap-devel", "--zap-encoder=json", "--zap-log-level=info"}
 	return b.env.StartOperator(b, env.OperatorOptions{
-		Binary: binary, Config: "endpoints: []", NoWait: true, Args: []string{electionFlag, "--metrics-bind-address=" + b.operatorMetrics},
+		Binary: binary, Config: "endpoints: []", NoWait: true, Args: append(logEveryLine, electionFlag, "--metrics-bind-address="+b.operatorMetrics),
 	})
 }
 
@@ -132,20 +134,28 @@ func (b *podsBench) startReplica(binary, electionFlag string) *env.Replica {
 func (b *podsBench) measureStart(replica *env.Replica) startCost {
 	b.Helper()
 	cost, begin := startCost{}, time.Now()
+	var binaryPages float64 // The kernel may reclaim some after the peak.
+	sampleMemory := func() {
+		cost.peak = max(cost.peak, memoryOf(b, replica.PID(), "RssAnon"))
+		binaryPages = max(binaryPages, memoryOf(b, replica.PID(), "RssFile"))
+	}
 	b.await("a decision for every AutoScaler", func() bool {
 		require.NoError(b, replica.Err())
 		decided := countDecided(replica.Log())
 		if decided > 0 && cost.first == 0 {
 			cost.first = time.Since(begin)
 		}
-		cost.peak = max(cost.peak, memoryOf(b, replica.PID(), "RssAnon"))
+		sampleMemory()
 		return decided >= b.autoscaled()
 	})
 	cost.last = time.Since(begin)
-	b.await("two polls", func() bool { return time.Since(begin) >= cost.last+2*podsPoll })
+	b.await("two polls", func() bool {
+		sampleMemory()
+		return time.Since(begin) >= cost.last+2*podsPoll
+	})
 	cost.steady = memoryOf(b, replica.PID(), "RssAnon")
 	// The kernel's high-water mark also covers the time between the samples, but includes the binary's pages.
-	cost.peak = max(cost.peak, memoryOf(b, replica.PID(), "VmHWM")-memoryOf(b, replica.PID(), "RssFile"))
+	cost.peak = max(cost.peak, memoryOf(b, replica.PID(), "VmHWM")-binaryPages)
 	b.progress(fmt.Sprintf("%.0f MiB at the peak and %.0f MiB later; all decided after %.1f s", cost.peak, cost.steady, cost.last.Seconds()))
 	return cost
 }
