@@ -176,6 +176,9 @@ func (v *View) printNext(w io.Writer, c cli.Color) {
 	case v.Stopped:
 		fmt.Fprintln(w, "nothing, until someone scales it up")
 		return
+	case len(v.Next) == 0 && v.BlockedReason == v1alpha1.ReasonPaused:
+		fmt.Fprintln(w, "nothing, for as long as the pause lasts")
+		return
 	case len(v.Next) == 0:
 		fmt.Fprintln(w, "nothing"+v.proviso())
 		return

@@ -126,6 +126,12 @@ func TestAwakeState(t *testing.T) {
 	}
 }
 
+func TestNextDuringAPause(t *testing.T) {
+	var out bytes.Buffer
+	(&View{BlockedReason: v1alpha1.ReasonPaused}).printNext(&out, cli.Color{})
+	assert.Equal(t, "\nNext        nothing, for as long as the pause lasts\n", out.String())
+}
+
 func TestNextWithAFailedMetric(t *testing.T) {
 	p := newWorker(t)
 	p.looks(50, 10*time.Minute)
