@@ -144,8 +144,34 @@ func TestManualScale(t *testing.T) {
 			assert.Contains(t, paused.err, stillClosed)
 		}
 		o.run(strings.ReplaceAll(o.section("With the operator down"), "--replicas=12", "--replicas=14"))
-		o.resume(14)
+		assert.EqualValues(t, 14, o.replicas(service))
+		opened := o.plugin(o.admin, "pause", service, "--for=3h", "--replicas=15")
+		assert.Zero(t, opened.code)
+		assert.Contains(t, opened.err, "has not seen it within 10s", "with the guard open, the count does not wait for the whole timeout")
+		o.resume(15)
 	})
+}
+
+func TestPausingANamespaceKeepsAnIncidentsPause(t *testing.T) {
+	t.Parallel()
+	o := newOutage(t)
+	spec := func() v1alpha1.AutoScalerSpec {
+		var a v1alpha1.AutoScaler
+		require.NoError(t, o.Client.Get(t.Context(), client.ObjectKey{Namespace: o.namespace, Name: service}, &a))
+		return a.Spec
+	}
+	o.run(o.section("1. Pause"))
+	o.awaitReason(service, v1alpha1.ConditionAbleToScale, "False Paused", "the operator has seen the pause")
+	incident := spec()
+	o.run(o.section("A whole namespace"))
+	assert.Equal(t, incident, spec())
+
+	o.run(o.section("3. Resume"))
+	pause, resume, _ := strings.Cut(o.section("A whole namespace"), "done\n")
+	o.run(pause + "done")
+	assert.True(t, spec().Paused)
+	o.run(resume)
+	assert.False(t, spec().Paused)
 }
 
 func TestReportedProtection(t *testing.T) {

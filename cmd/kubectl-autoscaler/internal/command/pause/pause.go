@@ -84,21 +84,31 @@ func (o *pauseOptions) run(c *cobra.Command, args []string, streams cli.Streams)
 	if err := s.pause(ctx, streams, fields); err != nil {
 		return err
 	}
+	if scales {
+		return s.setCount(ctx, streams, o.replicas)
+	}
 	err = s.awaitOperator(ctx, func() { fmt.Fprintf(streams.Err, "waiting for the operator: %s\n", s.describeGuard(ctx)) })
-	switch isUnseen := errors.Is(err, errNotSeen); {
-	case isUnseen && scales:
-		// The guard may be open anyway, and an operator that comes back finds the pause.
-		fmt.Fprintf(streams.Err, "warning: %s\n", err)
-		s.timeout = guardLag
-	case isUnseen:
+	switch {
+	case errors.Is(err, errNotSeen):
 		return fmt.Errorf("%w, and %s", err, s.describeGuard(ctx))
 	case err != nil:
 		return err
 	}
-	if scales {
-		return s.setCount(ctx, streams, o.replicas)
-	}
 	s.leaveCount(ctx, streams)
+	return nil
+}
+
+// awaitOperatorBriefly leaves the rest of the timeout to the write of the count, which succeeds as soon as anyone
+// opens the guard. That is safe because the operator reads the AutoScaler again before each of its own writes.
+func (s *session) awaitOperatorBriefly(ctx context.Context, streams cli.Streams) error {
+	brief := *s
+	brief.timeout = min(s.timeout, slowOperator)
+	err := brief.awaitOperator(ctx, func() {})
+	if !errors.Is(err, errNotSeen) {
+		return err
+	}
+	fmt.Fprintf(streams.Err, "warning: %s, and %s\n", err, s.describeGuard(ctx))
+	s.timeout = max(guardLag, s.timeout-brief.timeout)
 	return nil
 }
 
@@ -135,6 +145,9 @@ func (s *session) leaveCount(ctx context.Context, streams cli.Streams) {
 
 // setCount scales the workload, and says what can change that count.
 func (s *session) setCount(ctx context.Context, streams cli.Streams, replicas int32) error {
+	if err := s.awaitOperatorBriefly(ctx, streams); err != nil {
+		return err
+	}
 	a := s.autoScaler
 	target := workload.KeyOf(a.Spec.TargetRef)
 	kind, err := targets.Discover(ctx, s.client, target.GroupKind())
