@@ -20,6 +20,9 @@ import (
 
 func (v *View) print(w io.Writer, now time.Time, c cli.Color) {
 	fmt.Fprintf(w, "AutoScaler %s/%s scales %s %s: %d to %d replicas, evaluated every %d s\n\n", v.Namespace, v.AutoScaler, cli.Escape(v.TargetKind), cli.Escape(v.Target), v.MinReplicas, v.MaxReplicas, v.PollSeconds)
+	if v.isOutdated {
+		fmt.Fprintln(w, "Status      "+c.Yellow("outdated: the operator has not seen the latest change; if this lasts, check that it is running"))
+	}
 	v.printCount(w)
 	v.printZero(w, c)
 	v.printBusy(w, now, c)

@@ -66,6 +66,8 @@ type View struct {
 	// error is also under deployment.
 	ReadErrors map[string]string `json:"readErrors,omitempty"`
 
+	// isOutdated is set if the status is about an earlier spec.
+	isOutdated bool
 	// isRolling is set while a rollout waits for its new pods.
 	isRolling bool
 	// settlingSeconds is the AutoScaler's podSettlingSeconds.
@@ -130,7 +132,10 @@ func (g *gatherer) view(ctx context.Context, namespace, name string, now time.Ti
 		MinReplicas: a.Spec.MinReplicas, MaxReplicas: a.Spec.MaxReplicas, PollSeconds: cmp.Or(a.Spec.PollIntervalSeconds, v1alpha1.DefaultPollIntervalSeconds),
 		Decision: a.Status.LastDecision, Shadow: a.Status.Shadow, Forecast: a.Status.Forecast, Contention: a.Status.Contention, Conditions: a.Status.Conditions,
 		Busy: a.Status.Busy, LastWrite: lastWrite(a), Next: []Move{}, BlockedReason: blockedReason(a),
-		settlingSeconds: ptr.Deref(a.Spec.PodSettlingSeconds, 0),
+		settlingSeconds: ptr.Deref(a.Spec.PodSettlingSeconds, 0), isOutdated: a.Status.ObservedGeneration < a.Generation,
+	}
+	if v.BlockedReason == "" && a.PausedAt(now) {
+		v.BlockedReason = v1alpha1.ReasonPaused
 	}
 	w := g.addWorkload(ctx, v, target)
 	v.isRolling = w != nil && w.Ready > 0 && w.Rollout() != nil

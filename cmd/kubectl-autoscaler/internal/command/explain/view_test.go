@@ -157,3 +157,22 @@ func TestNoTextMovesTheCursorOrBreaksALine(t *testing.T) {
 		}
 	}
 }
+
+func TestPauseThatTheOperatorHasNotSeen(t *testing.T) {
+	r := newReader(t, "", nil)
+	explain := func() string {
+		now := r.autoscaler.Status.LastDecision.Time.Time
+		v, err := (&gatherer{client: r}).view(t.Context(), "shop", "web", now)
+		require.NoError(t, err)
+		var out bytes.Buffer
+		v.print(&out, now, cli.Color{})
+		return out.String()
+	}
+	const outdated = "the operator has not seen the latest change"
+	r.autoscaler.Generation, r.autoscaler.Status.ObservedGeneration = 1, 1
+	assert.NotContains(t, explain(), outdated)
+
+	r.autoscaler.Generation, r.autoscaler.Spec.Paused = 2, true
+	assert.Contains(t, explain(), outdated)
+	assert.Contains(t, explain(), "for as long as the pause lasts")
+}
