@@ -48,7 +48,10 @@ func TestChartInArgoCD(t *testing.T) {
 	require.NoError(t, application.Sync(ctx))
 
 	t.Run("becomes Synced and Healthy with server-side apply", func(t *testing.T) {
-		_, err := application.Await(ctx, func(s argocd.Status) bool { return s.Health.Status == argocd.Healthy })
+		// Right after a sync, Argo CD's cache can lack some objects, and the rest can already be Healthy.
+		_, err := application.Await(ctx, func(s argocd.Status) bool {
+			return s.Health.Status == argocd.Healthy && s.Sync.Status == argocd.Synced
+		})
 		require.NoError(t, err)
 		status, err := application.Refresh(ctx)
 		require.NoError(t, err)
