@@ -73,7 +73,7 @@ func (a *Application) Sync(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	status, err := a.await(ctx, func(o *stored) bool { return o.Operation == nil })
+	status, err := a.awaitRequest(ctx, func(o *stored) bool { return o.Operation == nil })
 	if state := status.OperationState; err == nil && state.Phase != "Succeeded" {
 		return fmt.Errorf("the sync ended in the phase %s: %s", state.Phase, state.Message)
 	}
@@ -86,7 +86,7 @@ func (a *Application) Refresh(ctx context.Context) (Status, error) {
 	if err := a.patch(ctx, types.MergePatchType, request); err != nil {
 		return Status{}, err
 	}
-	return a.await(ctx, func(o *stored) bool { return o.Metadata.Annotations[refreshAnnotation] == "" })
+	return a.awaitRequest(ctx, func(o *stored) bool { return o.Metadata.Annotations[refreshAnnotation] == "" })
 }
 
 // Await waits for a status. If the context ends first, it returns the last one with the error.
@@ -122,6 +122,23 @@ type stored struct {
 	Metadata  metav1.ObjectMeta `json:"metadata"`
 	Operation map[string]any    `json:"operation"`
 	Status    Status            `json:"status"`
+}
+
+// awaitRequest touches the Application while it waits. Argo CD writes the results of its own patches into its cache,
+// which can hide a request made at the same moment until the Application changes again.
+func (a *Application) awaitRequest(ctx context.Context, isHandled func(*stored) bool) (Status, error) {
+	for {
+		watchCtx, cancel := context.WithTimeout(ctx, refreshInterval)
+		status, err := a.await(watchCtx, isHandled)
+		cancel()
+		if !errors.Is(err, context.DeadlineExceeded) {
+			return status, err
+		}
+		touch := metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{"example.com/touched": time.Now().String()}}}
+		if touchErr := a.patch(ctx, types.MergePatchType, touch); touchErr != nil {
+			return status, errors.Join(err, touchErr)
+		}
+	}
 }
 
 func (a *Application) await(ctx context.Context, done func(*stored) bool) (Status, error) {
