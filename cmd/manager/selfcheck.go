@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"regexp"
@@ -12,11 +13,14 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/rest"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
+
+	"example.com/platform/autoscale-operator/api/v1alpha1"
 )
 
 const (
@@ -24,6 +28,8 @@ const (
 	selfCheckInterval = time.Minute
 	// selfCheckTimeout outlasts the longest timeout of a webhook.
 	selfCheckTimeout = 40 * time.Second
+	// probeName is the only AutoScaler that the chart lets the operator apply.
+	probeName = "autoscale-webhook-probe"
 	// fallbackAnnotation is on the webhook configurations if the guard is set to Preserve, and the chart was rendered
 	// for a cluster that cannot do that.
 	fallbackAnnotation = "autoscale.example.com/preserve-unavailable"
@@ -63,7 +69,7 @@ func (p *operator) addSelfChecks() error {
 	webhooks := newSelfCheck(
 		prometheus.GaugeOpts{Name: "autoscale_webhook_unreachable", Help: "1 if the API server could not call the webhooks for the last probe, otherwise 0."},
 		func(ctx context.Context) (string, error) {
-			return webhookProblem(c.Create(ctx, invalidAutoScaler(namespace, "webhook-probe"), client.DryRunAll))
+			return webhookProblem(probeWebhooks(ctx, c, namespace))
 		})
 	guard := newSelfCheck(
 		prometheus.GaugeOpts{Name: "autoscale_guard_outdated", Help: "1 if the cluster could keep counts during deploys and the guard was installed without that, otherwise 0."},
@@ -102,6 +108,18 @@ func (c *selfCheck) run(ctx context.Context) {
 		c.logged = detail
 		c.log.Info(message, "detail", secretInPath.ReplaceAllString(detail, "/SECRET/"))
 	}
+}
+
+// probeWebhooks creates an invalidAutoScaler as a dry run. It uses a server-side apply, because RBAC can limit
+// that to one name, unlike a plain create.
+func probeWebhooks(ctx context.Context, c client.Client, namespace string) error {
+	probe := invalidAutoScaler(namespace, probeName)
+	probe.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind("AutoScaler"))
+	manifest, err := json.Marshal(probe)
+	if err != nil {
+		return err
+	}
+	return c.Patch(ctx, probe, client.RawPatch(types.ApplyPatchType, manifest), client.FieldOwner(probeName), client.DryRunAll)
 }
 
 // webhookProblem interprets the response to creating an invalidAutoScaler.

@@ -128,7 +128,8 @@ metadata:
 rules:
   - apiGroups: [autoscale.example.com]
     resources: [autoscalers]
-    verbs: [create]
+    resourceNames: [autoscale-webhook-probe]
+    verbs: [create, patch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

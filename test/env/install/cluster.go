@@ -214,6 +214,9 @@ func waitAuthorized(ctx context.Context, account *rest.Config, name string, obje
 				Namespace: binding.Namespace, Verb: granted[0].Verbs[0], Group: granted[0].APIGroups[0], Resource: granted[0].Resources[0],
 			},
 		}}
+		if names := granted[0].ResourceNames; len(names) > 0 {
+			review.Spec.ResourceAttributes.Name = names[0]
+		}
 		err := eventually(ctx, func(ctx context.Context) error {
 			err := c.Create(ctx, review)
 			if err == nil && !review.Status.Allowed {

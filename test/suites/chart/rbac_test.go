@@ -71,6 +71,12 @@ func TestTheOperatorHasFewRights(t *testing.T) {
 	})
 }
 
+func TestTheProbeMayApplyOnlyItsOwnAutoScaler(t *testing.T) {
+	const probe = "autoscalers.autoscale.example.com/autoscale-webhook-probe"
+	role := find(t, render(t, "watchNamespaces={shop}"), "Role", chart.Name+"-probe")
+	assert.Equal(t, []string{"create " + probe, "patch " + probe}, granted(t, role))
+}
+
 func TestWithWatchNamespacesRightsEndThere(t *testing.T) {
 	all := granted(t, find(t, render(t), "ClusterRole", chart.Name))
 	objects := render(t, "watchNamespaces={shop,production}")

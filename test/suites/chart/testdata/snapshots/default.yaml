@@ -404,10 +404,13 @@ metadata:
 rules:
 - apiGroups:
   - autoscale.example.com
+  resourceNames:
+  - autoscale-webhook-probe
   resources:
   - autoscalers
   verbs:
   - create
+  - patch
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
