@@ -33,3 +33,17 @@ func TestAwaitsNewPods(t *testing.T) {
 		})
 	}
 }
+
+func TestAwaitsTheReplacementOfTheOnlyPod(t *testing.T) {
+	state, old := &State{}, noon.Add(-time.Hour)
+	awaits := func(after time.Duration, pods ...scaling.Pod) bool {
+		e := &reading{Request: Request{Now: noon.Add(after)}, state: state}
+		e.Inputs, e.Ready = []Input{{Pods: pods}}, 1
+		e.Samples = []scaling.Sample{{Reason: prometheus.ReasonNoData, Pods: &scaling.PodLoad{}}}
+		e.notePods()
+		return e.AwaitsNewPods(0, old, e.Now)
+	}
+	assert.False(t, awaits(0, scaling.Pod{Ready: true, ReadyChanged: old, Scheduled: old}))
+	assert.True(t, awaits(15*time.Second), "the pod is gone, but the workload's status still counts it")
+	assert.False(t, awaits(scaling.Patience+time.Second), "no pod has followed")
+}

@@ -159,6 +159,13 @@ func (e *reading) explainNoData(metric int, s scaling.Sample) scaling.Sample {
 	return s
 }
 
+func (e *reading) notePods() {
+	if slices.ContainsFunc(e.Inputs, func(in Input) bool { return len(in.Pods) > 0 }) {
+		e.state.podsSeen = e.Now
+	}
+	e.hadPods = e.Now.Sub(e.state.podsSeen) <= scaling.Patience
+}
+
 // AwaitsNewPods reports whether a metric of pods has no value only because all pods are new, as after a wake.
 func (r *Result) AwaitsNewPods(metric int, workloadCreated, now time.Time) bool {
 	s := &r.Samples[metric]
@@ -167,7 +174,7 @@ func (r *Result) AwaitsNewPods(metric int, workloadCreated, now time.Time) bool 
 	}
 	pods := r.Inputs[metric].Pods
 	if len(pods) == 0 {
-		return r.Starting || now.Sub(workloadCreated) <= scaling.Patience
+		return r.Starting || r.hadPods || now.Sub(workloadCreated) <= scaling.Patience
 	}
 	// Unlike ReadyChanged, Scheduled does not depend on the node's clock.
 	isOverdue := func(p scaling.Pod) bool {

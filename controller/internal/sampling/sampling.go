@@ -49,6 +49,8 @@ type State struct {
 	// inspected is set if the last evaluation called Inspect, and revision is kept for as long.
 	inspected bool
 	revision  *memo.Of[revisionKey, *workload.Revision]
+	// podsSeen is when a metric of pods last found any.
+	podsSeen time.Time
 }
 
 // Input is what is known of a metric apart from its sample.
@@ -90,6 +92,9 @@ type Result struct {
 	PodsUnknown string
 	// Again is the time after which the next sample is overdue.
 	Again time.Duration
+
+	// hadPods is set if a metric has found pods lately. The workload's status may still count those that are gone.
+	hadPods bool
 }
 
 // reading is a Result in the making.
@@ -132,6 +137,7 @@ func (r *Reader) Read(ctx context.Context, s *State, request Request, inputs []I
 		e.Samples[i] = inputs[i].unusable
 	}
 	podProblems := r.gatherPods(ctx, e)
+	e.notePods()
 	e.findAvailability()
 	if !s.inspected {
 		s.revision = nil
