@@ -17,8 +17,6 @@ type arrival struct {
 	at              time.Time
 	value           float64
 	replicas, ready int32
-	// measured is how many of the Ready pods have had their effect on the value.
-	measured int32
 }
 
 // readSamples reads the newest sample of each metric that can be queried, and returns when the newest of
@@ -81,14 +79,9 @@ func (e *reading) withReplicas(metric int, s scaling.Sample) scaling.Sample {
 // one over the replicas that it has added, and neither is the unchanged value of a stale source.
 func (e *reading) replicasAt(metric int, s *scaling.Sample) (replicas, ready int32) {
 	known := &e.state.sampled[metric]
-	next := arrival{target: e.Target.UID, replicas: e.Target.Replicas, at: s.At, ready: e.Ready, measured: e.Ready, value: s.Value}
-	switch isRepeated := s.Value == known.value; {
-	case known.target != next.target:
-	case known.at.Equal(s.At), isRepeated && s.Validity != scaling.Valid:
-		next = *known
-	case isRepeated: // The source may not have measured since the last poll.
-		next.measured = min(known.ready, next.ready)
+	isOld := known.at.Equal(s.At) || s.Validity != scaling.Valid && s.Value == known.value
+	if known.target != e.Target.UID || !isOld {
+		*known = arrival{target: e.Target.UID, replicas: e.Target.Replicas, at: s.At, ready: e.Ready, value: s.Value}
 	}
-	*known = next
-	return next.replicas, next.measured
+	return known.replicas, known.ready
 }

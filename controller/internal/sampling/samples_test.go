@@ -30,18 +30,7 @@ func TestWithReplicas(t *testing.T) {
 		s := e.withReplicas(0, arrived)
 		assert.True(t, s.WithoutPods)
 		assert.EqualValues(t, 4, s.Ready, "the value is from before the new pods were ready")
-		arrived.At, arrived.Value = noon.Add(15*time.Second), 140
+		arrived.At = noon.Add(15 * time.Second)
 		assert.EqualValues(t, 6, e.withReplicas(0, arrived).Ready)
-	})
-	t.Run("counts new Ready pods one poll later if the value is exactly the same", func(t *testing.T) {
-		e := managing()
-		poll := func(after time.Duration, ready int32) int32 {
-			e.Ready = ready
-			return e.withReplicas(0, scaling.Sample{Validity: scaling.Valid, Value: 360, At: noon.Add(after)}).Ready
-		}
-		assert.EqualValues(t, 1, poll(0, 1))
-		assert.EqualValues(t, 1, poll(15*time.Second, 2), "the source may not have measured again")
-		assert.EqualValues(t, 1, poll(15*time.Second, 2), "the sample is evaluated again")
-		assert.EqualValues(t, 2, poll(30*time.Second, 2), "a latency that stays at its timeout must still scale up")
 	})
 }
