@@ -200,7 +200,7 @@ func TestCache(t *testing.T) {
 		},
 		"does not take the wait for other namespaces for a failure": func(f fixture) {
 			f.server.listLatency = time.Second / 2
-			for i := range 300 {
+			for i := range 600 { // With six lists at once, they take 50 s.
 				f.start(types.NamespacedName{Namespace: strconv.Itoa(i), Name: "web"})
 			}
 			f.start(web)
