@@ -18,7 +18,7 @@ import (
 const (
 	// pageSize is the number of objects in one response.
 	pageSize = 50
-	// concurrentPages is how many pages a Lister reads at once, apart from slow ones. Much of a turn is spent waiting:
+	// concurrentPages is how many pages a Lister reads at once, apart from slow ones. A turn can include waiting:
 	// the API server checks only every 100 ms whether its cache is current enough for a list.
 	concurrentPages = 6
 	// longestTurn is how long a page may keep other lists waiting. A slower request goes on without its turn.
