@@ -77,6 +77,7 @@ func (c *caches) newInformer(from toolscache.ListerWatcher, obj runtime.Object, 
 			}
 			c.failed(entry, err)
 			if c.ignore(ctx, entry, err) {
+				// Without a resource version, a watch that is allowed after all begins with the objects that exist.
 				return &metav1.List{}, nil
 			}
 			return nil, err

@@ -91,7 +91,10 @@ func (s *stored) Watch(o metav1.ListOptions) (watch.Interface, error) {
 	case o.SendInitialEvents != nil: // as of an API server that does not know it
 		return nil, apierrors.NewBadRequest("sendInitialEvents is unknown")
 	}
-	w := watch.NewFake()
+	w := watch.NewFakeWithOptions(watch.FakeOptions{ChannelSize: 1})
+	if o.ResourceVersion == "" { // An API server begins such a watch with the objects that exist.
+		w.Add(&appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Name: "web", ResourceVersion: "1"}})
+	}
 	s.opened = append(s.opened, w)
 	return w, nil
 }
@@ -155,6 +158,12 @@ func TestANamespaceThatIsRefusedStopsNoOther(t *testing.T) {
 		require.Eventually(t, ready(c), 20*time.Second, time.Millisecond)
 		server.allow(nil, nil)
 		require.Eventually(t, func() bool { return len(informer.GetStore().List()) == 1 }, 40*time.Second, time.Millisecond, "when it may be seen again, it is")
+	})
+	t.Run("at the list, but no longer at the watch", func(t *testing.T) {
+		c := &caches{namespaces: []string{"production", "staging"}}
+		informer := c.newInformer(&stored{list: refused}, &appsv1.Deployment{}, 0, toolscache.Indexers{})
+		go informer.RunWithContext(t.Context())
+		require.Eventually(t, func() bool { return len(informer.GetStore().List()) == 1 }, 20*time.Second, time.Millisecond)
 	})
 	t.Run("later, when its role has gone: what is known stays", func(t *testing.T) {
 		c, server, informer := begin(t, nil, nil)
