@@ -10,7 +10,7 @@ import (
 //	serving = max(Ready, Old)                                          old pods that are starting will serve
 //	goal    = min(ceil(need * Replicas / serving), 2 * need, MaxReplicas)
 //
-// There is a new goal only if the last one has added Ready pods.
+// There is a new goal only if the last one has added Ready pods. It is approached as the added pods find room.
 func (d *Decision) compensate(p *Policy, o *Observation, m *Memory) {
 	r, last := o.Rollout, &m.rollout
 	serving := max(r.Ready, r.Old, 1)
@@ -25,11 +25,11 @@ func (d *Decision) compensate(p *Policy, o *Observation, m *Memory) {
 	}
 	highest := min(rawDemand(2*float64(need)), p.MaxReplicas)
 	goal := min(rawDemand(float64(need)*float64(r.Replicas)/float64(serving)), highest)
-	statusIsCurrent := m.start(o.Current, o.Now, statusDelay) == int64(o.Current)
-	if goal > o.Current && statusIsCurrent && r.Ready > max(last.readyBefore, last.readyWhenFull) {
+	shown := m.shownCount(o)
+	if goal > o.Current && shown == o.Current && r.Ready > max(last.readyBefore, last.readyWhenFull) {
 		last.goal, last.readyBefore = goal, r.Ready
 	}
-	if goal = min(goal, last.goal); goal <= max(o.Current, d.Replicas) {
+	if goal = d.limitToRoom(o, min(goal, last.goal), min(shown, o.Current)); goal <= max(o.Current, d.Replicas) {
 		return
 	}
 	limited, rule := p.limit(behavior, goal, o.Current, o.Now, m)
@@ -37,6 +37,24 @@ func (d *Decision) compensate(p *Policy, o *Observation, m *Memory) {
 	d.Desired, d.Replicas, d.Rule = max(d.Desired, goal), max(d.Replicas, limited), cmp.Or(rule, RuleRolloutCompensated)
 	d.Recheck = earliest(d.Recheck, behavior.nextStep(rule, o.Now, m))
 	d.freeze(p, o.Current)
+}
+
+// limitToRoom limits a raise so that a fix can roll out even if no added pod gets a node. A fix can come at any
+// moment, and from then on a raise cannot be taken back without removing Ready pods. Where no raise is that safe,
+// it allows one replica more than fitting, a count at which no pod lacks room.
+func (d *Decision) limitToRoom(o *Observation, goal, fitting int32) int32 {
+	if d.AllPods == nil || goal <= fitting {
+		return goal
+	}
+	return max(o.Availability.MaxUnavailable.passable(max(d.AllPods.Placed, fitting), goal), fitting+1)
+}
+
+// passable returns the highest count, up to limit, at which a rollout can go on with room for so many pods.
+func (u Unavailable) passable(room, limit int32) int32 {
+	if u.leaves(limit) < int64(room) {
+		return limit
+	}
+	return u.countLeaving(room, limit) - 1
 }
 
 // compensatedFloor returns how much of a raise has to stay while a fix rolls out:
@@ -77,7 +95,7 @@ func (d *Decision) takeBack(p *Policy, o *Observation, m *Memory) {
 	}
 	passable := d.AllPods.Placed
 	if o.Rollout != nil {
-		passable = o.Availability.MaxUnavailable.countLeaving(passable, o.Current+1) - 1
+		passable = o.Availability.MaxUnavailable.passable(passable, o.Current)
 	}
 	goal := max(passable, m.CompensatedFrom, d.provenCount(p, o))
 	if goal >= d.Replicas {

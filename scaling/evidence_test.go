@@ -187,7 +187,7 @@ func TestCompensationAndRoom(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			l := rolling(perReplica100(window), crashing)
+			l := rolling(perReplica100(window), copies(6, crashing)...)
 			l.run(0, podStartup, valid(1200))
 			require.EqualValues(t, 16, l.current)
 			l.show(copies(9, servingOld), append(copies(tc.crashing, crashing), unplaced))
@@ -205,6 +205,39 @@ func TestCompensationAndRoom(t *testing.T) {
 	}
 }
 
+func TestCompensationWithoutSurge(t *testing.T) {
+	const next = podStartup + poll
+	// The 12 pods have a node. A rollout of 14 keeps 11 available, and one of 15 all 12.
+	raised := func() *loop {
+		l := rolling(perReplica100(scaling.Behavior{}), copies(3, crashing)...)
+		l.run(0, podStartup, valid(1200))
+		return l
+	}
+	t.Run("leaves a fix room if no added pod gets a node", func(t *testing.T) {
+		l := raised()
+		assert.EqualValues(t, 14, l.at(podStartup+time.Second, valid(1200)).Replicas, "the added pods are not listed yet")
+		l.show(append(copies(9, servingOld), unplaced), append(copies(3, crashing), unplaced)).run(next, time.Hour, valid(1200))
+		assert.EqualValues(t, 14, l.current)
+		assert.EqualValues(t, 1, l.writes, "nothing has to be taken back")
+	})
+	t.Run("goes on once the added pods have a node", func(t *testing.T) {
+		l := raised().show(append(copies(9, servingOld), booting), copies(4, crashing))
+		assert.EqualValues(t, 16, l.at(next, valid(1200)).Replicas)
+	})
+	t.Run("adds one replica at a time if any raise could block a fix", func(t *testing.T) {
+		l := rolling(perReplica100(scaling.Behavior{}), copies(3, crashing)...)
+		l.availability.MaxUnavailable = scaling.Unavailable{Pods: 1}
+		l.run(0, podStartup, valid(1200))
+		assert.EqualValues(t, 13, l.current)
+	})
+	t.Run("goes on if the new pods are rejected", func(t *testing.T) {
+		l := rolling(perReplica100(scaling.Behavior{}))
+		l.availability.Newest.Rejection = scaling.ProblemRejected
+		l.run(0, next, valid(1200))
+		assert.EqualValues(t, 16, l.current)
+	})
+}
+
 func TestFixAfterCompensation(t *testing.T) {
 	const fixed = podStartup + poll
 	for name, tc := range map[string]struct {
@@ -219,7 +252,7 @@ func TestFixAfterCompensation(t *testing.T) {
 		"keeps the share of Ready pods that a load needs": {booting, 500, 0, 8},
 	} {
 		t.Run(name, func(t *testing.T) {
-			l := rolling(perReplica100(scaling.Behavior{}), crashing)
+			l := rolling(perReplica100(scaling.Behavior{}), copies(6, crashing)...)
 			l.run(0, podStartup, valid(1200))
 			require.EqualValues(t, 16, l.current)
 			tc.pod.Started, tc.pod.ReadyChanged = start.Add(fixed), start.Add(fixed)

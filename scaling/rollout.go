@@ -20,6 +20,11 @@ const (
 // statusDelay is how long a workload's status may take to show the pods of a write.
 const statusDelay = 15 * time.Second
 
+// shownCount returns the count before the writes that the workload's status may not show yet.
+func (m *Memory) shownCount(o *Observation) int32 {
+	return rawDemand(float64(m.start(o.Current, o.Now, statusDelay)))
+}
+
 // Rollout describes a workload that has pods of an old revision, while those of the new one are missing or
 // not Ready.
 type Rollout struct {
@@ -156,6 +161,6 @@ func (r *Rollout) lastServing(o *Observation, m *Memory) int32 {
 	if !r.OldGrows {
 		return 0 // The new pods go first.
 	}
-	replicas := max(r.Replicas, rawDemand(float64(m.start(o.Current, o.Now, statusDelay))))
+	replicas := max(r.Replicas, m.shownCount(o))
 	return replicas - max(r.Ready, r.Old, 1) + 1
 }

@@ -57,6 +57,20 @@ var releaseCases = []twinCase{
 		want:  keepsServing(6, 8).servingLikeHPA(),
 	},
 	{
+		name:     "a release without a surge crashes in a full cluster, and its fix follows the raise at once",
+		replicas: 20, load: 11.5, app: roomFor(20),
+		steps: []step{
+			configure(`{"podWarmupSeconds": 60}`), beginRollout(withoutSurge, withFault(podmodel.CrashLoop)), awaitRaise, rollOut(withFault("")),
+		},
+		want: keepsServing(15, 20).servingLikeHPA(),
+	},
+	{
+		name:     "a release without a surge crashes where there is room",
+		replicas: 12, load: 7, app: ordinary,
+		steps: []step{configure(`{"podWarmupSeconds": 60}`), beginRollout(withoutSurge, withFault(podmodel.CrashLoop))},
+		want:  keepsServing(9, 12).servingMoreThanHPA(),
+	},
+	{
 		name:     "the load falls during a slow release that keeps all pods",
 		replicas: 12, load: 7, app: podmodel.Application{ReadyAfter: 55 * time.Second},
 		steps: []step{setLoad(1.7), beginRollout(oneAtATime), outlastWindow, requireAtMost(6), outlastWindow},
@@ -76,15 +90,26 @@ var releaseCases = []twinCase{
 	},
 }
 
-// restartCase needs an operator of its own.
-var restartCase = twinCase{
-	name:     "the operator restarts after a raise that has no room",
-	replicas: 8, load: 4.6, app: roomFor(8),
-	steps: []step{
-		configure(`{"podWarmupSeconds": 60}`), beginRollout(withoutSurge, withFault(podmodel.CrashLoop)),
-		restartAfterRaise, rollOut(withFault("")),
+// restartCases each need an operator of their own.
+var restartCases = []twinCase{
+	{
+		name:     "the operator restarts after a raise that has no room",
+		replicas: 8, load: 4.6, app: roomFor(8),
+		steps: []step{
+			configure(`{"podWarmupSeconds": 60}`), beginRollout(withoutSurge, withFault(podmodel.CrashLoop)),
+			awaitRaise, restartOperator, rollOut(withFault("")),
+		},
+		want: keepsServing(6, 8).servingLikeHPA(),
 	},
-	want: keepsServing(6, 8).servingLikeHPA(),
+	{
+		name:     "the operator restarts after a raise that would block the fix",
+		replicas: 4, load: 2.3, app: roomFor(4),
+		steps: []step{
+			configure(`{"podWarmupSeconds": 60}`), beginRollout(withoutSurge, withFault(podmodel.CrashLoop)),
+			awaitRaise, restartOperator, awaitInitialCount, rollOut(withFault("")),
+		},
+		want: keepsServing(3, 4).servingLikeHPA(),
+	},
 }
 
 func roomFor(pods int32) podmodel.Application {
@@ -115,17 +140,23 @@ func requireAtMost(replicas int32) step {
 	}
 }
 
-// restartAfterRaise restarts the operator as soon as it has raised the count, and waits until it has taken that back.
-func restartAfterRaise(tw *twin) {
+// awaitRaise waits until the rollout has taken a pod, and the operator has raised the count for it.
+func awaitRaise(tw *twin) {
 	awaitLostPod(tw)
-	a, isOurs := tw.autoscaler.(*v1alpha1.AutoScaler)
-	if !isOurs {
-		return
+	if a, isOurs := tw.autoscaler.(*v1alpha1.AutoScaler); isOurs {
+		tw.await("the raise", func() bool {
+			require.NoError(tw, tw.bed.Client.Get(tw.Context(), client.ObjectKeyFromObject(a), a))
+			return a.Status.LastScaleUp != nil && tw.count() > tw.replicas
+		})
 	}
-	tw.await("the raise", func() bool {
-		require.NoError(tw, tw.bed.Client.Get(tw.Context(), client.ObjectKeyFromObject(a), a))
-		return a.Status.LastScaleUp != nil
-	})
-	require.NoError(tw, tw.bed.RestartOperator())
-	tw.await("a lower count", func() bool { return tw.count() < a.Status.LastScaleUp.To })
+}
+
+func restartOperator(tw *twin) {
+	if _, isOurs := tw.autoscaler.(*v1alpha1.AutoScaler); isOurs {
+		require.NoError(tw, tw.bed.RestartOperator())
+	}
+}
+
+func awaitInitialCount(tw *twin) {
+	tw.await("the count before the raise", func() bool { return tw.count() == tw.replicas })
 }

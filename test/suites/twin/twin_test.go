@@ -50,10 +50,12 @@ func TestTwin(t *testing.T) {
 		}
 	}
 	if selection == "all" {
-		t.Run(restartCase.name, func(t *testing.T) {
-			own := startTestbed(t)
-			runCase(t, own, restartCase, own.Namespace(t))
-		})
+		for _, c := range restartCases {
+			t.Run(c.name, func(t *testing.T) {
+				own := startTestbed(t)
+				runCase(t, own, c, own.Namespace(t))
+			})
+		}
 	}
 	running.Wait()
 }
