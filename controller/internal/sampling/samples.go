@@ -17,7 +17,12 @@ type arrival struct {
 	at              time.Time
 	value           float64
 	replicas, ready int32
+	// readyGrew is when a sample last arrived with more Ready pods than the one before it.
+	readyGrew time.Time
 }
+
+// averageLag is how long an average without pods may take to show the effect of a pod that has become Ready.
+const averageLag = time.Minute
 
 // readSamples reads the newest sample of each metric that can be queried, and returns when the newest of
 // all arrived. The next evaluation comes with the next sample, or by itself if that is overdue.
@@ -60,6 +65,7 @@ func (e *reading) setSample(metric int, past bool, s scaling.Sample) {
 		e.Samples[metric] = e.measurePods(metric, s)
 	default:
 		e.Samples[metric] = e.withReplicas(metric, s)
+		e.MayOverstate = e.MayOverstate || e.mayOverstate(metric)
 	}
 }
 
@@ -81,7 +87,17 @@ func (e *reading) replicasAt(metric int, s *scaling.Sample) (replicas, ready int
 	known := &e.state.sampled[metric]
 	isOld := known.at.Equal(s.At) || s.Validity != scaling.Valid && s.Value == known.value
 	if known.target != e.Target.UID || !isOld {
-		*known = arrival{target: e.Target.UID, replicas: e.Target.Replicas, at: s.At, ready: e.Ready, value: s.Value}
+		if e.Ready > known.ready {
+			known.readyGrew = e.Now
+		}
+		known.target, known.replicas, known.ready, known.at, known.value = e.Target.UID, e.Target.Replicas, e.Ready, s.At, s.Value
 	}
 	return known.replicas, known.ready
+}
+
+// mayOverstate reports whether a sample is an average above its target that may be from before its last Ready pod.
+func (e *reading) mayOverstate(metric int) bool {
+	m, s := &e.Policy.Metrics[metric], &e.Samples[metric]
+	isMultiplied := m.Semantics == scaling.PerReplicaAverage && s.WithoutPods && s.Value > m.TargetPerReplica
+	return isMultiplied && e.Now.Sub(e.state.sampled[metric].readyGrew) < averageLag
 }

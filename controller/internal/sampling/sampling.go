@@ -84,6 +84,8 @@ type Result struct {
 	Samples, Past []scaling.Sample
 	// Awaiting means that a metric has yet to get its first sample.
 	Awaiting bool
+	// MayOverstate means that a demand may be too high, because its metric does not show the newest Ready pods yet.
+	MayOverstate bool
 	// Newest is when the newest sample arrived, or zero if none did.
 	Newest time.Time
 	Readiness

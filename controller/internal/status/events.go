@@ -97,7 +97,7 @@ func recordSchedules(record recordFunc, before, next *v1alpha1.DecisionTrace) {
 func transition(was, now *metav1.Condition) bool {
 	switch {
 	case isProblem(now):
-		return was == nil || was.Status != now.Status || was.Reason != now.Reason
+		return was == nil || was.Status != now.Status || was.Reason != now.Reason || isUnconfirmed(was)
 	case was != nil && was.Reason == v1alpha1.ReasonWaitingForRelease && now.Type == v1alpha1.ConditionBound:
 		return now.Status == metav1.ConditionTrue
 	case now.Reason == v1alpha1.ReasonAwaitingSamples:
@@ -121,7 +121,7 @@ func isProblem(c *metav1.Condition) bool {
 	if !known {
 		return c.Status == metav1.ConditionFalse
 	}
-	return slices.Contains(reasons, c.Reason) && (c.Type != v1alpha1.ConditionScalingLimited || c.Status == metav1.ConditionTrue)
+	return slices.Contains(reasons, c.Reason) && (c.Type != v1alpha1.ConditionScalingLimited || c.Status == metav1.ConditionTrue && !isUnconfirmed(c))
 }
 
 // IsWorryingLimit reports whether a rule of the policy is worth a warning.

@@ -2,6 +2,7 @@ package status
 
 import (
 	"fmt"
+	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -38,11 +39,30 @@ func (o *Outcome) limitingRule() metav1.Condition {
 		return condition.True(o.Decision.Rule, busy.WaitMessage(o.Decision.Busy, o.Memory.BusyWait, o.Busy, o.Paused()))
 	case o.Decision.Rule == scaling.RuleRolloutInProgress, o.Decision.Rule == scaling.RulePodsTurnedUnready:
 		return condition.True(o.Decision.Rule, o.heldForPodsMessage())
-	case o.Decision.Rule == scaling.RuleAtMaxReplicas && o.Policy.MaxReplicas == o.Limits.MaxReplicas:
-		return condition.True(o.Decision.Rule, fmt.Sprintf("the demand is above the platform's limit of %d replicas; "+
-			"ask its administrator to raise limits.maxReplicas in the operator's configuration", o.Limits.MaxReplicas))
+	case o.Decision.Rule == scaling.RuleAtMaxReplicas:
+		return condition.True(o.Decision.Rule, o.atMaximumMessage())
 	}
 	return condition.True(o.Decision.Rule, ruleMessages[o.Decision.Rule])
+}
+
+// unconfirmedShortage begins the message of AtMaxReplicas while that is not worth a Warning yet.
+const unconfirmedShortage = "the demand appears to be above the maximum, but a metric may not show the effect of the newest Ready pods yet"
+
+func isUnconfirmed(c *metav1.Condition) bool {
+	return strings.HasPrefix(c.Message, unconfirmedShortage)
+}
+
+// atMaximumMessage explains AtMaxReplicas. A shortage that has been reported is not doubted again.
+func (o *Outcome) atMaximumMessage() string {
+	stored := condition.Find(&o.AutoScaler.Status, v1alpha1.ConditionScalingLimited)
+	switch isReported := stored.Reason == scaling.RuleAtMaxReplicas && !isUnconfirmed(&stored); {
+	case o.Metrics.MayOverstate && !isReported:
+		return unconfirmedShortage
+	case o.Policy.MaxReplicas == o.Limits.MaxReplicas:
+		return fmt.Sprintf("the demand is above the platform's limit of %d replicas; "+
+			"ask its administrator to raise limits.maxReplicas in the operator's configuration", o.Limits.MaxReplicas)
+	}
+	return ruleMessages[scaling.RuleAtMaxReplicas]
 }
 
 // heldForPodsMessage explains a rule that depends on why pods are not Ready.

@@ -135,6 +135,8 @@ func followsLoad(was, now *metav1.Condition) bool {
 		return false
 	case now.Reason == v1alpha1.ReasonHeldByAnother || now.Reason == v1alpha1.ReasonWaitingForRelease:
 		return *was == *now // the message names the holder
+	case isUnconfirmed(was) && isProblem(now):
+		return false
 	case now.Reason == v1alpha1.ReasonRolloutStalled:
 		return *was == *now // the message names the cause
 	case now.Reason == scaling.RuleSomeMetricsInvalid && was.Reason != now.Reason:

@@ -80,6 +80,45 @@ func TestAnAverageIsMultipliedOnlyByTheReplicasThatItWasTakenOver(t *testing.T) 
 	assert.Equal(t, int32(23), h.replicas(), "an unchanged partial value is not a new sample")
 }
 
+func TestAverageAboveTheMaximum(t *testing.T) {
+	// 2 Ready pods at three times the target call for 6, and the maximum is 4.
+	begin := func(t *testing.T) *harness {
+		t.Helper()
+		h := newHarness(t)
+		average := builders.MakeMetricProfile(h.namespace + "-average").Obj()
+		average.Spec.Semantics = v1alpha1.SemanticsPerReplicaAverage
+		h.create(average)
+		h.manage(2, builders.MakeAutoScaler(h.namespace, "web").Bounds(1, 4).Metric("load", average.Name, "100"))
+		d := h.getDeployment()
+		d.Status.Replicas, d.Status.ReadyReplicas = 2, 2
+		require.NoError(t, admin.Status().Update(t.Context(), d))
+		h.metrics.Value(300)
+		h.requireCondition(h.poll(), v1alpha1.ConditionScalingLimited, metav1.ConditionTrue, scaling.RuleAtMaxReplicas)
+		require.EqualValues(t, 4, h.replicas())
+		return h
+	}
+	t.Run("causes no Warning if it falls once it shows the newest pod", func(t *testing.T) {
+		h := begin(t)
+		h.pollFor(30 * time.Second)
+		h.metrics.Value(100)
+		h.pollFor(2 * time.Minute)
+		assert.Empty(t, h.events.take(scaling.RuleAtMaxReplicas))
+	})
+	t.Run("causes one Warning if it lasts for a minute", func(t *testing.T) {
+		h := begin(t)
+		h.pollFor(75 * time.Second)
+		warnings := h.events.take(scaling.RuleAtMaxReplicas)
+		require.Len(t, warnings, 1)
+		assert.Regexp(t, "^Warning .* short of capacity", warnings[0])
+
+		d := h.getDeployment()
+		d.Status.Replicas, d.Status.ReadyReplicas = 4, 4
+		require.NoError(t, admin.Status().Update(t.Context(), d))
+		h.pollFor(2 * time.Minute)
+		assert.Empty(t, h.events.take(scaling.RuleAtMaxReplicas), "more Ready pods do not repeat it")
+	})
+}
+
 func TestARecreatedOrRenamedDeploymentGetsTheCountOfItsPredecessorAtOnce(t *testing.T) {
 	for _, name := range []string{"web", "renamed"} {
 		h := newHarness(t)
