@@ -218,7 +218,7 @@ func TestCompensationWithoutSurge(t *testing.T) {
 		assert.EqualValues(t, 14, l.at(podStartup+time.Second, valid(1200)).Replicas, "the added pods are not listed yet")
 		l.show(append(copies(9, servingOld), unplaced), append(copies(3, crashing), unplaced)).run(next, time.Hour, valid(1200))
 		assert.EqualValues(t, 14, l.current)
-		assert.EqualValues(t, 1, l.writes, "nothing has to be taken back")
+		assert.Equal(t, 1, l.writes, "nothing has to be taken back")
 	})
 	t.Run("goes on once the added pods have a node", func(t *testing.T) {
 		l := raised().show(append(copies(9, servingOld), booting), copies(4, crashing))
