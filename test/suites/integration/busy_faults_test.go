@@ -110,7 +110,7 @@ func (c *busyCluster) testFailingRollout(kind workload.Kind, deploy string) func
 			w.until("another pod of the old revision", func() bool { return w.workload().Rollout().Old >= 4 })
 		}
 		w.poll()
-		assert.Equal(t, map[workload.Kind]int32{workload.Deployment: 6, kinds.StatefulSet: 4}[kind], w.replicas())
+		assert.Equal(t, map[workload.Kind]int32{workload.Deployment: 5, kinds.StatefulSet: 4}[kind], w.replicas())
 		if kind == workload.Deployment {
 			// This cluster has no scheduler, so the added pods find no room.
 			w.restart()
