@@ -105,17 +105,18 @@ func (v *AutoScalerValidator) checkNamespace(a *v1alpha1.AutoScaler) error {
 }
 
 // validateCreate returns the API server's own error if the name is taken, whatever else is wrong. It
-// reads that live only if the cache has the name, or the AutoScaler is not going to claim anything. If
-// the cache does not have a name yet that was just taken, storage refuses the AutoScaler, and its
-// claim ends after the grace period.
+// reads that live only if the cache has the name, or a request other than a dry run is not going to claim
+// anything. If the cache does not have a name yet that was just taken, storage refuses the AutoScaler,
+// and its claim ends after the grace period.
 func (v *AutoScalerValidator) validateCreate(ctx context.Context, a *v1alpha1.AutoScaler) (result, error) {
 	if err := v.checkName(ctx, v.Cached, a); err != nil {
 		if err := v.checkName(ctx, v.Live, a); err != nil {
 			return result{}, err
 		}
 	}
+	req, _ := admission.RequestFromContext(ctx) // A call without a request is no dry run.
 	r, err := v.validate(ctx, nil, a)
-	if err == nil && (len(r.errs) > 0 || r.waitWarning != "") {
+	if err == nil && !isDryRun(req) && (len(r.errs) > 0 || r.waitWarning != "") {
 		err = v.checkName(ctx, v.Live, a)
 	}
 	return r, err

@@ -84,6 +84,22 @@ func TestANameThatIsTakenEndsInAlreadyExistsAndClaimsNothing(t *testing.T) {
 	}
 }
 
+// The leader's probe is such a request, once a minute.
+func TestRejectingADryRunForItsSpecReadsNothingLive(t *testing.T) {
+	live := interceptor.NewClient(store(t), interceptor.Funcs{
+		Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, obj client.Object, _ ...client.GetOption) error {
+			t.Errorf("%T %s was read live", obj, key)
+			return c.Get(ctx, key, obj)
+		},
+	})
+	bad := shadow("web")
+	bad.Spec.MaxReplicas = 5000
+
+	_, err := validator(t, store(t, profile()), live).ValidateCreate(request(t, dryRun), bad)
+
+	assert.True(t, apierrors.IsInvalid(err), "%v", err)
+}
+
 func TestAFailingLookUpBlamesNobodyAndLeaksNothing(t *testing.T) {
 	autoscaler := builders.MakeAutoScaler("ns", "web").Metric("load", "total", "100").Obj()
 	for name, err := range map[string]error{
