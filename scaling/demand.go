@@ -51,7 +51,7 @@ func (p *Policy) measuredNeed(i int, o *Observation, m *Memory) float64 {
 	switch {
 	case sample.Pods != nil:
 		return metric.podNeed(sample.Pods, o.Current, w.sharedBy(sample.Pods, metric.Behavior.DownStabilization, p.PollInterval, o.Now))
-	case o.AssumedStartup > 0 && metric.growsWithReady(sample):
+	case o.AssumedStartup > 0 && metric.GrowsWithReady(sample):
 		return metric.assumedNeed(*sample, o, m, w)
 	}
 	return metric.needed(sample)
@@ -106,7 +106,7 @@ func (m *Metric) needed(s *Sample) float64 {
 		if s.Replicas <= 0 && m.Activation != nil {
 			return load / m.TargetPerReplica
 		}
-		if m.growsWithReady(s) {
+		if m.GrowsWithReady(s) {
 			return max(float64(s.Replicas), load*float64(min(s.Ready, s.Replicas))/m.TargetPerReplica)
 		}
 		load *= float64(s.Replicas)
@@ -120,8 +120,8 @@ func (m *Metric) needed(s *Sample) float64 {
 	return needed
 }
 
-// growsWithReady reports whether a sample is an average without pods above the target.
-func (m *Metric) growsWithReady(s *Sample) bool {
+// GrowsWithReady reports whether a sample is an average without pods above the target.
+func (m *Metric) GrowsWithReady(s *Sample) bool {
 	return m.Semantics == PerReplicaAverage && s.WithoutPods && s.Value > m.TargetPerReplica
 }
 

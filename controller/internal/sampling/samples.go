@@ -98,6 +98,5 @@ func (e *reading) replicasAt(metric int, s *scaling.Sample) (replicas, ready int
 // mayOverstate reports whether a sample is an average above its target that may be from before its last Ready pod.
 func (e *reading) mayOverstate(metric int) bool {
 	m, s := &e.Policy.Metrics[metric], &e.Samples[metric]
-	isMultiplied := m.Semantics == scaling.PerReplicaAverage && s.WithoutPods && s.Value > m.TargetPerReplica
-	return isMultiplied && e.Now.Sub(e.state.sampled[metric].readyGrew) < averageLag
+	return m.GrowsWithReady(s) && e.Now.Sub(e.state.sampled[metric].readyGrew) < averageLag
 }
