@@ -168,6 +168,9 @@ func (m *Model) advance(pods []*corev1.Pod, now time.Time, resolution time.Durat
 	}
 	if isDue(m.metricsServer.last.at, now, resolution) {
 		m.metricsServer.sample(next)
+		for _, s := range m.services {
+			s.applyNextLoad()
+		}
 	}
 }
 

@@ -81,6 +81,20 @@ func (s *simulation) millicores() map[string]int64 {
 // sampled is the time after which the metrics API shows only the current state.
 const sampled = 2*defaultResolution + time.Second
 
+func TestNoSampleAveragesALoadThatIsSetAfterOne(t *testing.T) {
+	for phase := time.Duration(0); phase < defaultResolution; phase += tick {
+		s := simulate(Application{}, 1, 3)
+		s.wait(sampled + phase)
+
+		s.service.SetLoadAfterSample(1)
+
+		for _, want := range []int64{3000, 1000} {
+			s.wait(defaultResolution)
+			assert.Equal(t, want, s.millicores()["web-1"], "phase %s", phase)
+		}
+	}
+}
+
 func TestModel(t *testing.T) {
 	t.Run("a new pod uses its start-up CPU and then takes its share of the load", func(t *testing.T) {
 		s := simulate(Application{ReadyAfter: time.Minute, StartupCPU: 2}, 2, 3)

@@ -41,6 +41,8 @@ type Service struct {
 	load      float64
 	live      bool
 	scheduled sets.Set[types.UID]
+	// nextLoad, if set, replaces load after metrics-server's next sample.
+	nextLoad *float64
 }
 
 func newService(app Application) *Service {
@@ -52,6 +54,22 @@ func (s *Service) SetLoad(cores float64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.load, s.live = cores, true
+}
+
+// SetLoadAfterSample changes the load when metrics-server has taken its next sample, so that none averages
+// the old load and the new one.
+func (s *Service) SetLoadAfterSample(cores float64) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.nextLoad = &cores
+}
+
+func (s *Service) applyNextLoad() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.nextLoad != nil {
+		s.load, s.nextLoad = *s.nextLoad, nil
+	}
 }
 
 func (s *Service) currentLoad() (cores float64, live bool) {

@@ -130,7 +130,7 @@ var furtherCases = []twinCase{
 		name:     "40 of 60 pods are Pending when the load falls",
 		replicas: 60, load: 35, pod: podShape{cpuLimit: "1"},
 		app:   podmodel.Application{MaxScheduled: 20},
-		steps: []step{setLoad(8.9)},
+		steps: []step{setLoadAfterSample(8.9)},
 		want:  likeHPA(15),
 	},
 	{

@@ -23,6 +23,12 @@ func setLoad(cores float64) step {
 	return func(tw *twin) { tw.service.SetLoad(cores) }
 }
 
+// setLoadAfterSample gives all twins the same samples from metrics-server. It is for a fall to so many replicas that one
+// more is within the tolerance. A twin whose sample still had a moment of the old load would keep that one for good.
+func setLoadAfterSample(cores float64) step {
+	return func(tw *twin) { tw.service.SetLoadAfterSample(cores) }
+}
+
 // rampLoad changes the case's initial load linearly.
 func rampLoad(cores float64, over time.Duration) step {
 	return func(tw *twin) {
