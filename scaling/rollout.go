@@ -156,11 +156,15 @@ func (d *Decision) protectPreview(p *Policy, o *Observation, m *Memory) {
 }
 
 // lastServing returns the lowest count at which a pod still serves. A rollout that takes old pods away in advance may
-// take as many from a lower count. The status can still describe the count before a recent write.
+// take as many from a lower count, or as many as its strategy allows: the status shows only what it has taken so far,
+// and can still describe the count before a recent write.
 func (r *Rollout) lastServing(o *Observation, m *Memory) int32 {
 	if !r.OldGrows {
 		return 0 // The new pods go first.
 	}
-	replicas := max(r.Replicas, m.shownCount(o))
-	return replicas - max(r.Ready, r.Old, 1) + 1
+	taken := max(r.Replicas, m.shownCount(o)) - max(r.Ready, r.Old, 1)
+	if o.Availability == nil {
+		return taken + 1
+	}
+	return max(taken+1, o.Availability.MaxUnavailable.countLeaving(1, o.Current))
 }

@@ -54,6 +54,15 @@ func TestRolloutHold(t *testing.T) {
 		l.rollout.Old, l.rollout.Ready, l.rollout.New = 3, 3, 2
 		assert.EqualValues(t, 2, l.at(3*poll, valid(0)).Replicas, "maxUnavailable is 25 %")
 	})
+	t.Run("stays above maxUnavailable while the rollout has yet to take its next old pod", func(t *testing.T) {
+		l := rolling(perReplica100(scaling.Behavior{}), scaling.Pod{Phase: scaling.PodRunning, Crashed: true})
+		l.policy.MaxReplicas, l.availability.MaxUnavailable = 2, scaling.Unavailable{Pods: 3}
+		require.EqualValues(t, 4, l.at(0, valid(0)).Replicas)
+		l.rollout.Replicas, l.rollout.Old, l.rollout.Ready = 4, 4, 4
+		assert.EqualValues(t, 4, l.at(time.Minute, valid(0)).Replicas)
+		l.memory = scaling.Memory{}
+		assert.EqualValues(t, 4, l.at(2*time.Minute, valid(0)).Replicas, "after a restart")
+	})
 	t.Run("follows any maximum where the new pods go first", func(t *testing.T) {
 		l := stuck(perReplica100(scaling.Behavior{}))
 		l.policy.MaxReplicas, l.rollout.OldGrows = 2, false

@@ -60,7 +60,7 @@ func (w *Workload) reduceMetadata(onlyReplicas *metav1.FieldsV1) {
 func (w *Workload) reduceDeployment(d *appsv1.Deployment) {
 	status := appsv1.DeploymentStatus{ReadyReplicas: d.Status.ReadyReplicas}
 	if w.IsStarting() {
-		status.Replicas, status.ObservedGeneration = d.Status.Replicas, d.Status.ObservedGeneration
+		status.Replicas, status.UpdatedReplicas, status.ObservedGeneration = d.Status.Replicas, d.Status.UpdatedReplicas, d.Status.ObservedGeneration
 	}
 	spec := appsv1.DeploymentSpec{Replicas: d.Spec.Replicas, Selector: d.Spec.Selector, Paused: d.Spec.Paused, MinReadySeconds: d.Spec.MinReadySeconds}
 	if w.Rollout() != nil {

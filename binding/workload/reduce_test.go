@@ -30,7 +30,7 @@ func storedDeployment(scaled bool) *appsv1.Deployment {
 	d := builders.Deployment("production", "web", 8)
 	d.UID, d.ResourceVersion = "u", "7"
 	d.Annotations = map[string]string{"kubectl.kubernetes.io/last-applied-configuration": "{}"}
-	d.Status = appsv1.DeploymentStatus{Replicas: 8, ReadyReplicas: 5, Conditions: []appsv1.DeploymentCondition{
+	d.Status = appsv1.DeploymentStatus{Replicas: 8, UpdatedReplicas: 8, ReadyReplicas: 5, Conditions: []appsv1.DeploymentCondition{
 		{Type: appsv1.DeploymentAvailable, Status: corev1.ConditionTrue}, quotaExceeded,
 	}}
 	owned := `"f:replicas":{},`

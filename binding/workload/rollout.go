@@ -44,8 +44,8 @@ func (w *Workload) Rollout() *Rollout {
 		pods, r.New = o.Status.Replicas, o.Status.UpdatedReplicas
 		// One that was paused before its template changed has no new revision yet.
 		hasBegun := !o.Spec.Paused || r.New > 0 || w.Failure() != ""
-		// After a scale-down, UnavailableReplicas is 0 until the ReplicaSets have removed their pods.
-		waits = hasBegun && (o.Status.UnavailableReplicas > 0 || r.New > 0 && w.Ready < pods)
+		// After a scale-down, UnavailableReplicas is 0 until the ReplicaSets have removed their pods, which can be all new ones.
+		waits = hasBegun && (o.Status.UnavailableReplicas > 0 || r.New == 0 || w.Ready < pods)
 	case *unstructured.Unstructured:
 		pods, _ = countAt(o, podCountPath...)
 		r.New, _ = countAt(o, updatedCountPath...)

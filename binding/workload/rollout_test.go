@@ -27,11 +27,13 @@ func TestRollout(t *testing.T) {
 	}{
 		"a Deployment with crashing new pods":    {deployment, 5, 2, 3, "", "unavailableReplicas: 2", true},
 		"the same, just after a scale-down":      {deployment, 9, 3, 6, "", "", true},
+		"the same, with all new pods removed":    {deployment, 4, 0, 4, "", "", true},
 		"a Deployment with rejected new pods":    {deployment, 4, 0, 4, "", "unavailableReplicas: 1", true},
 		"the same, paused":                       {deployment, 4, 0, 4, "paused: true", "unavailableReplicas: 1" + rejected, true},
 		"a paused Deployment that is healthy":    {deployment, 5, 2, 5, "paused: true", "", false},
 		"a Deployment paused before its change":  {deployment, 4, 0, 3, "paused: true", "unavailableReplicas: 1", false},
 		"a Deployment with one revision":         {deployment, 4, 4, 1, "", "unavailableReplicas: 3", false},
+		"the same, with no Ready pod":            {deployment, 4, 4, 0, "", "unavailableReplicas: 4", false},
 		"a StatefulSet with a crashing new pod":  {set, 4, 1, 3, "", revisions, true},
 		"a StatefulSet with a rejected new pod":  {set, 3, 0, 3, "", revisions, true},
 		"a partitioned StatefulSet that shrinks": {set, 5, 1, 4, "", revisions, false},

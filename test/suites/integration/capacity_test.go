@@ -50,7 +50,7 @@ func (h *podsHarness) countOf(kind workload.Kind) int32 {
 // reportPods sets the status of the workload "web", as its controller would.
 func (h *harness) reportPods(kind workload.Kind, pods, ready int32) {
 	h.Helper()
-	status := fmt.Appendf(nil, `{"status":{"observedGeneration":1,"replicas":%d,"readyReplicas":%d}}`, pods, ready)
+	status := fmt.Appendf(nil, `{"status":{"observedGeneration":1,"replicas":%d,"updatedReplicas":%d,"readyReplicas":%d}}`, pods, pods, ready)
 	require.NoError(h, admin.Status().Patch(h.Context(), kinds.New(kind, h.namespace, "web", 0), client.RawPatch(types.MergePatchType, status)))
 }
 

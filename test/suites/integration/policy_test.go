@@ -61,7 +61,7 @@ func TestAnAverageIsMultipliedOnlyByTheReplicasThatItWasTakenOver(t *testing.T) 
 	h.manage(10, builders.MakeAutoScaler(h.namespace, "web").Bounds(1, 100).Metric("load", average.Name, "100"))
 	allReady := func() {
 		d := h.getDeployment()
-		d.Status.Replicas, d.Status.ReadyReplicas = *d.Spec.Replicas, *d.Spec.Replicas
+		d.Status.Replicas, d.Status.UpdatedReplicas, d.Status.ReadyReplicas = *d.Spec.Replicas, *d.Spec.Replicas, *d.Spec.Replicas
 		require.NoError(t, admin.Status().Update(t.Context(), d))
 	}
 	allReady()
@@ -90,7 +90,7 @@ func TestAverageAboveTheMaximum(t *testing.T) {
 		h.create(average)
 		h.manage(2, builders.MakeAutoScaler(h.namespace, "web").Bounds(1, 4).Metric("load", average.Name, "100"))
 		d := h.getDeployment()
-		d.Status.Replicas, d.Status.ReadyReplicas = 2, 2
+		d.Status.Replicas, d.Status.UpdatedReplicas, d.Status.ReadyReplicas = 2, 2, 2
 		require.NoError(t, admin.Status().Update(t.Context(), d))
 		h.metrics.Value(300)
 		h.requireCondition(h.poll(), v1alpha1.ConditionScalingLimited, metav1.ConditionTrue, scaling.RuleAtMaxReplicas)
@@ -112,7 +112,7 @@ func TestAverageAboveTheMaximum(t *testing.T) {
 		assert.Regexp(t, "^Warning .* short of capacity", warnings[0])
 
 		d := h.getDeployment()
-		d.Status.Replicas, d.Status.ReadyReplicas = 4, 4
+		d.Status.Replicas, d.Status.UpdatedReplicas, d.Status.ReadyReplicas = 4, 4, 4
 		require.NoError(t, admin.Status().Update(t.Context(), d))
 		h.pollFor(2 * time.Minute)
 		assert.Empty(t, h.events.take(scaling.RuleAtMaxReplicas), "more Ready pods do not repeat it")

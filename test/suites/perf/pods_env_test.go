@@ -100,7 +100,9 @@ func (b *podsBench) createDeployments() {
 		if err := b.client.Create(b.Context(), d); err != nil {
 			return err
 		}
-		d.Status = appsv1.DeploymentStatus{Replicas: podsPerWorkload, ReadyReplicas: podsPerWorkload, AvailableReplicas: podsPerWorkload}
+		d.Status = appsv1.DeploymentStatus{
+			Replicas: podsPerWorkload, UpdatedReplicas: podsPerWorkload, ReadyReplicas: podsPerWorkload, AvailableReplicas: podsPerWorkload,
+		}
 		return b.client.Status().Update(b.Context(), d)
 	}))
 	b.progress("the Deployments exist")
