@@ -133,29 +133,29 @@ type publishedRatio struct {
 
 var (
 	publishedFailures = []publishedRatio{
-		{stepLoad, operatorCPU, defaultHPA, 1672.0 / 1851},
-		{stepLoad, operatorCPU, defaultKEDA, 1672.0 / 1680},
-		{stepLoad, recipe, tunedHPA, 921.0 / 1060},
-		{stepLoad, recipe, tunedKEDA, 921.0 / 1078},
-		{stepLoad, recipe, completions, 921.0 / 1117},
-		{rampLoad, operatorCPU, defaultHPA, 942.0 / 956},
-		{rampLoad, operatorCPU, defaultKEDA, 942.0 / 1354},
-		{rampLoad, recipe, tunedHPA, 291.0 / 365},
-		{rampLoad, recipe, tunedKEDA, 291.0 / 369},
-		{rampLoad, recipe, completions, 291.0 / 421},
+		{stepLoad, operatorCPU, defaultHPA, 1702.0 / 1818},
+		{stepLoad, operatorCPU, defaultKEDA, 1702.0 / 1723},
+		{stepLoad, recipe, tunedHPA, 879.0 / 1039},
+		{stepLoad, recipe, tunedKEDA, 879.0 / 1065},
+		{stepLoad, recipe, completions, 879.0 / 1099},
+		{rampLoad, operatorCPU, defaultHPA, 1015.0 / 970},
+		{rampLoad, operatorCPU, defaultKEDA, 1015.0 / 1372},
+		{rampLoad, recipe, tunedHPA, 313.0 / 400},
+		{rampLoad, recipe, tunedKEDA, 313.0 / 412},
+		{rampLoad, recipe, completions, 313.0 / 413},
 		{blipLoad, operatorCPU, defaultHPA, 1},
 		{blipLoad, recipe, tunedHPA, 1},
 		{noiseLoad, operatorCPU, defaultHPA, 1},
 		{noiseLoad, recipe, tunedHPA, 1},
 	}
 	publishedCosts = []publishedRatio{
-		{stepLoad, operatorCPU, defaultHPA, 0.20 / 0.18},
-		{stepLoad, recipe, tunedHPA, 1},
+		{stepLoad, operatorCPU, defaultHPA, 1},
+		{stepLoad, recipe, tunedHPA, 0.32 / 0.31},
 		{rampLoad, operatorCPU, defaultHPA, 1},
 		{rampLoad, recipe, tunedHPA, 1},
 		{blipLoad, operatorCPU, defaultHPA, 1},
-		{blipLoad, recipe, tunedHPA, 0.44 / 0.27},
-		{noiseLoad, recipe, tunedHPA, 2.14 / 2.05},
+		{blipLoad, recipe, tunedHPA, 0.48 / 0.34},
+		{noiseLoad, recipe, tunedHPA, 2.25 / 2.07},
 	}
 )
 
