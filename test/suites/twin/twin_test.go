@@ -80,7 +80,11 @@ func runCase(t *testing.T, bed *twinbed.Bed, c twinCase, namespace string) {
 		})
 	}
 	isFinal := func(count int32) bool { return c.want.hpaIsWrong || c.want.isFinal(count) }
-	hpa = newTwin(t, bed, c, namespace, hpaController).play(isFinal)
+	// The HPA's lowest count is a bound, so a last step down that waits for another window has to be seen.
+	hasArrived := func(count int32) bool {
+		return isFinal(count) && (c.want.hpaIsWrong || c.want.growth || count <= c.want.final)
+	}
+	hpa = newTwin(t, bed, c, namespace, hpaController).play(hasArrived)
 	assert.True(t, isFinal(hpa.last()), "the case is not what it claims: the HPA's counts are %s, but should end at %d", hpa, c.want.final)
 }
 
