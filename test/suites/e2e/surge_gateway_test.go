@@ -11,6 +11,7 @@ import (
 	"net/http/httptest"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/stretchr/testify/require"
@@ -24,6 +25,8 @@ import (
 const (
 	requestTimeout = 2 * time.Second
 	byApp          = "app"
+	// scrapePeriod is that of the recipe's job.
+	scrapePeriod = 5 * time.Second
 )
 
 // gateway is the load generator and an ingress controller in one. It sends requests on schedule, whatever became of
@@ -33,6 +36,8 @@ type gateway struct {
 	pods    cache.Indexer
 	client  *http.Client
 	running sync.WaitGroup
+	// scraped is the time of the latest scrape of the recipe's job.
+	scraped atomic.Pointer[time.Time]
 }
 
 // route is what the gateway knows of one service.
@@ -52,13 +57,12 @@ func startGateway(w *testEnv, twins []*twin) *gateway {
 
 	listener, err := new(net.ListenConfig).Listen(w.Context(), "tcp", net.JoinHostPort(w.node.Address().String(), "0"))
 	require.NoError(w, err)
-	server := &httptest.Server{Listener: listener, Config: &http.Server{ReadHeaderTimeout: requestTimeout, Handler: counters(twins)}}
-	server.Start()
-
 	g := &gateway{
 		address: listener.Addr().String(), pods: pods.GetIndexer(),
 		client: &http.Client{Timeout: requestTimeout, Transport: &http.Transport{MaxIdleConnsPerHost: 8, IdleConnTimeout: time.Minute}},
 	}
+	server := &httptest.Server{Listener: listener, Config: &http.Server{ReadHeaderTimeout: requestTimeout, Handler: g.counters(twins)}}
+	server.Start()
 	w.Cleanup(func() {
 		g.running.Wait()
 		server.Close()
@@ -68,8 +72,11 @@ func startGateway(w *testEnv, twins []*twin) *gateway {
 }
 
 // counters serves each twin's counter under the path of its scrape job.
-func counters(twins []*twin) http.HandlerFunc {
+func (g *gateway) counters(twins []*twin) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/"+recipe.job {
+			g.scraped.Store(new(time.Now()))
+		}
 		w.Header().Set("Content-Type", "text/plain; version=0.0.4")
 		for _, t := range twins {
 			if "/"+t.job != r.URL.Path {

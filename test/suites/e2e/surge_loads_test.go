@@ -15,6 +15,8 @@ const (
 	// calmRate keeps two pods just below that aim.
 	calmRate    = 11
 	surgeFactor = 4
+	blipLength  = 3 * time.Second
+	noiseRate   = 2 * podCapacity
 )
 
 // surgeLoad is what a service receives.
@@ -39,11 +41,11 @@ var (
 	}}
 	// blipLoad is observed for longer than the scale-down window, which determines its cost.
 	blipLoad = &surgeLoad{name: "blip", replicas: 2, observed: 330 * time.Second, rate: func(since time.Duration) float64 {
-		return surged(since >= 0 && since < 3*time.Second)
+		return surged(since >= 0 && since < blipLength)
 	}}
 	// noiseLoad has a period that shares no factor with the intervals of the autoscalers, so it meets all their phases.
 	noiseLoad = &surgeLoad{name: "noise", replicas: 4, isRandom: true, rate: func(since time.Duration) float64 {
-		return 2 * podCapacity * (1 + 0.1*math.Sin(2*math.Pi*max(since.Seconds(), 0)/97))
+		return noiseRate * (1 + 0.1*math.Sin(2*math.Pi*max(since.Seconds(), 0)/97))
 	}}
 )
 

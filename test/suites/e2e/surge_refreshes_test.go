@@ -85,11 +85,15 @@ func (b *surgeBench) awaitMeasured(service string, after time.Time) {
 // awaitPhase waits for the next moment that is this long after a refresh.
 func (b *surgeBench) awaitPhase(phase time.Duration) {
 	b.Helper()
-	at := b.refreshes.lastBefore(time.Now()).Add(phase)
+	b.awaitTime(nextRepeat(b.refreshes.lastBefore(time.Now()).Add(phase), refreshPeriod))
+}
+
+// nextRepeat adds periods to a time until it is no longer in the past.
+func nextRepeat(at time.Time, period time.Duration) time.Time {
 	for at.Before(time.Now()) {
-		at = at.Add(refreshPeriod)
+		at = at.Add(period)
 	}
-	b.awaitTime(at)
+	return at
 }
 
 func (w *testEnv) awaitTime(at time.Time) {

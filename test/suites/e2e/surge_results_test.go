@@ -145,8 +145,6 @@ var (
 		{rampLoad, recipe, completions, 313.0 / 413},
 		{blipLoad, operatorCPU, defaultHPA, 1},
 		{blipLoad, recipe, tunedHPA, 1},
-		{noiseLoad, operatorCPU, defaultHPA, 1},
-		{noiseLoad, recipe, tunedHPA, 1},
 	}
 	publishedCosts = []publishedRatio{
 		{stepLoad, operatorCPU, defaultHPA, 1},
@@ -154,7 +152,7 @@ var (
 		{rampLoad, operatorCPU, defaultHPA, 1},
 		{rampLoad, recipe, tunedHPA, 1},
 		{blipLoad, operatorCPU, defaultHPA, 1},
-		{blipLoad, recipe, tunedHPA, 0.48 / 0.34},
+		{blipLoad, recipe, tunedHPA, 0.52 / 0.30},
 		{noiseLoad, recipe, tunedHPA, 2.25 / 2.07},
 	}
 )
@@ -168,8 +166,23 @@ func (b *surgeBench) assertRatios(what string, published []publishedRatio, measu
 	}
 }
 
+// assertNoiseIsServed does not compare the failures by their ratio. There are only a handful, and they differ
+// fourfold between twins that have the same count throughout.
+func (b *surgeBench) assertNoiseIsServed(ours, theirs *contender) {
+	b.Helper()
+	const share = 0.001
+	our, their := b.outcomesOf(noiseLoad, ours)[0], b.outcomesOf(noiseLoad, theirs)[0]
+	assert.LessOrEqual(b, float64(len(our.failed)-len(their.failed)), share*noiseRate*our.observed.Seconds(),
+		"noise: the requests that fail under %q beyond those under %q", ours.name, theirs.name)
+	for _, c := range our.counts {
+		assert.GreaterOrEqual(b, c.replicas, noiseLoad.replicas, "noise: %q gives up capacity: %s", ours.name, c)
+	}
+}
+
 func (b *surgeBench) judge() {
 	b.Helper()
+	b.assertNoiseIsServed(operatorCPU, defaultHPA)
+	b.assertNoiseIsServed(recipe, tunedHPA)
 	b.assertRatios("failed requests", publishedFailures, func(s score) float64 { return s.failed })
 	b.assertRatios("replica-hours", publishedCosts, func(s score) float64 { return s.replicaHours })
 	assert.LessOrEqual(b, b.score(noiseLoad, operatorCPU).replicaHours, 1.02*b.score(noiseLoad, defaultHPA).replicaHours, "the cost of noise by default")

@@ -162,12 +162,30 @@ func (b *surgeBench) begin(r *round) {
 		_, err := b.queryPrometheus(ctx, `count_over_time(up{job="usual"}[2m]) >= 4`)
 		return err
 	})
-	b.awaitPhase(r.phase)
-	b.applyDraft(strings.Join(autoscalers, "\n---\n"))
-	r.start.Store(new(time.Now().Add(refreshPeriod + r.phase)))
+	r.start.Store(new(b.applyInPhase(r, strings.Join(autoscalers, "\n---\n"))))
 	for _, t := range r.twins {
 		b.awaitWorking(t)
 	}
+}
+
+// applyInPhase creates a round's autoscalers, which sets the moments of the HPA controller's polls, and returns
+// when the load is to start.
+func (b *surgeBench) applyInPhase(r *round, autoscalers string) time.Time {
+	b.Helper()
+	lead := refreshPeriod + r.phase
+	if r.load != blipLoad {
+		b.awaitPhase(r.phase)
+		b.applyDraft(autoscalers)
+		return time.Now().Add(lead)
+	}
+	// A scrape during a blip would split it and show it for twice as long, which changes its cost. So a blip lies
+	// midway between two scrapes, and so do the polls.
+	const afterScrape, timeToApply = (scrapePeriod - blipLength) / 2, 500 * time.Millisecond
+	lead += afterScrape + timeToApply
+	at := nextRepeat(b.gateway.scraped.Load().Add(afterScrape-lead), scrapePeriod)
+	b.awaitTime(at)
+	b.applyDraft(autoscalers)
+	return at.Add(lead)
 }
 
 // awaitWorking fails unless a twin's autoscaler has read its metric, since one that cannot would lose every comparison.
