@@ -110,7 +110,7 @@ func Command(streams cli.Streams, parts Parts) *cobra.Command {
 	flags.DurationVar(&o.readyAfter, "ready-after", 30*time.Second, "Time that a new pod takes to become ready.")
 	flags.Int32Var(&o.replicas, "replicas", 0, "Initial replica count. Defaults to minReplicas, or 1 if that is 0.")
 	flags.StringArrayVar(&o.compare, "compare", nil, "What to compare with: hpa (an HPA with the same bounds and targets), forecast (the same AutoScaler with a forecast), or a file that contains another autoscaler of any kind. Can be repeated.")
-	flags.Var(&o.capacity, "capacity", "Load that one replica can handle, such as 120, or 80% of its CPU request. Defaults to the target plus 10% or toleranceUp, whichever is larger. With several metrics, pass METRIC=LOAD for each.")
+	flags.Var(&o.capacity, "capacity", "Load that one replica can handle, such as 120, or 80% of its CPU request. Defaults to the target plus 10% or toleranceUp, whichever is larger, up to the CPU limit. With several metrics, pass METRIC=LOAD for each.")
 	flags.Var(&o.fail, "fail", "Percentage of queries that fail, for example 5%. The same queries fail for every autoscaler and in every run.")
 	flags.Var(&o.late, "late", "Percentage of queries that return the previous value again, as happens when a scrape is late.")
 	flags.StringVarP(&o.output, "output", "o", "table", "Output format: table (verdict, changes and summary), verdict (one sentence), chart (for a terminal), csv or json (every decision), html, svg or png.")
