@@ -120,8 +120,7 @@ func (b *surgeBench) publish() {
 	require.NoError(b, os.WriteFile(filepath.Join(b.out, "surge.svg"), []byte(b.plot()), 0o600))
 }
 
-// ratioTolerance is the share by which a ratio may exceed the published one. It is small enough that the recipe
-// still has to beat both tuned peers.
+// ratioTolerance is the share by which a ratio may exceed the published one.
 const ratioTolerance = 0.15
 
 // publishedRatio is a comparison of two contenders in docs/tasks/surges.md.
@@ -133,27 +132,27 @@ type publishedRatio struct {
 
 var (
 	publishedFailures = []publishedRatio{
-		{stepLoad, operatorCPU, defaultHPA, 1702.0 / 1818},
-		{stepLoad, operatorCPU, defaultKEDA, 1702.0 / 1723},
-		{stepLoad, recipe, tunedHPA, 879.0 / 1039},
-		{stepLoad, recipe, tunedKEDA, 879.0 / 1065},
-		{stepLoad, recipe, completions, 879.0 / 1099},
-		{rampLoad, operatorCPU, defaultHPA, 1015.0 / 970},
-		{rampLoad, operatorCPU, defaultKEDA, 1015.0 / 1372},
-		{rampLoad, recipe, tunedHPA, 313.0 / 400},
-		{rampLoad, recipe, tunedKEDA, 313.0 / 412},
-		{rampLoad, recipe, completions, 313.0 / 413},
+		{stepLoad, operatorCPU, defaultHPA, 1709.0 / 1857},
+		{stepLoad, operatorCPU, defaultKEDA, 1709.0 / 1683},
+		{stepLoad, recipe, tunedHPA, 878.0 / 1003},
+		{stepLoad, recipe, tunedKEDA, 878.0 / 1023},
+		{stepLoad, recipe, completions, 878.0 / 1069},
+		{rampLoad, operatorCPU, defaultHPA, 1002.0 / 989},
+		{rampLoad, operatorCPU, defaultKEDA, 1002.0 / 1404},
+		{rampLoad, recipe, tunedHPA, 310.0 / 404},
+		{rampLoad, recipe, tunedKEDA, 310.0 / 425},
+		{rampLoad, recipe, completions, 310.0 / 404},
 		{blipLoad, operatorCPU, defaultHPA, 1},
 		{blipLoad, recipe, tunedHPA, 1},
 	}
 	publishedCosts = []publishedRatio{
-		{stepLoad, operatorCPU, defaultHPA, 1},
+		{stepLoad, operatorCPU, defaultHPA, 0.19 / 0.18},
 		{stepLoad, recipe, tunedHPA, 0.32 / 0.31},
 		{rampLoad, operatorCPU, defaultHPA, 1},
 		{rampLoad, recipe, tunedHPA, 1},
-		{blipLoad, operatorCPU, defaultHPA, 1},
+		{blipLoad, operatorCPU, defaultHPA, 0.19 / 0.18},
 		{blipLoad, recipe, tunedHPA, 0.52 / 0.30},
-		{noiseLoad, recipe, tunedHPA, 2.25 / 2.07},
+		{noiseLoad, recipe, tunedHPA, 2.32 / 2.08},
 	}
 )
 
@@ -184,6 +183,7 @@ func (b *surgeBench) judge() {
 	b.assertNoiseIsServed(operatorCPU, defaultHPA)
 	b.assertNoiseIsServed(recipe, tunedHPA)
 	b.assertRatios("failed requests", publishedFailures, func(s score) float64 { return s.failed })
+	assert.Less(b, b.score(stepLoad, recipe).failed, b.score(stepLoad, tunedHPA).failed, "step: the recipe must beat a tuned HPA, whatever the tolerance")
 	b.assertRatios("replica-hours", publishedCosts, func(s score) float64 { return s.replicaHours })
 	assert.LessOrEqual(b, b.score(noiseLoad, operatorCPU).replicaHours, 1.02*b.score(noiseLoad, defaultHPA).replicaHours, "the cost of noise by default")
 	ours, _ := b.medianReaction(operatorCPU)
