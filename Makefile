@@ -90,6 +90,8 @@ CORE_TESTS := ^Test(Acceptance|Invariant)_
 # The packages in which the tag integration adds tests.
 test-files = <($(GO) list -find -tags=$(1) -f '{{.ImportPath}} {{.TestGoFiles}} {{.XTestGoFiles}}' ./... | sort)
 INTEGRATION_PACKAGES = $(shell comm -13 $(call test-files,) $(call test-files,integration) | cut -d ' ' -f 1)
+# Those of them that .ci/run leaves until last: small versions of the long suites, and the tests of the local cluster.
+LATE_PACKAGES := $(addprefix %/test/,suites/advice suites/race suites/removereplicas suites/twin env/cluster)
 # The test files that compare a table or snapshot with the code, and rewrite it if they are given -update.
 UPDATE_FILES = $(shell grep -rlE --include='*_test.go' --exclude-dir=bin 'if !?\*update ' .)
 
@@ -232,6 +234,12 @@ test-concurrent: ## Run the unit tests of concurrent packages with the race dete
 .PHONY: test-integration
 test-integration: ## Run the tests on an API server or a Prometheus that make test leaves out, including the compatibility gate.
 	@$(GO_TEST_INTEGRATION) -timeout=45m -skip='$(CORE_TESTS)' $(INTEGRATION_PACKAGES)
+
+.PHONY: test-integration-early test-integration-late
+test-integration-early:
+	@$(MAKE) test-integration INTEGRATION_PACKAGES='$(filter-out $(LATE_PACKAGES),$(INTEGRATION_PACKAGES))'
+test-integration-late:
+	@$(MAKE) test-integration INTEGRATION_PACKAGES='$(filter $(LATE_PACKAGES),$(INTEGRATION_PACKAGES))'
 
 .PHONY: test-numbers
 test-numbers: ## Test the arithmetic as a 32-bit program, and vet it for arm64.
