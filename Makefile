@@ -24,6 +24,8 @@ CRD_REF_DOCS := $(GO) tool -modfile=hack/generate/go.mod crd-ref-docs
 GOLANGCI_LINT := $(GO) tool -modfile=hack/lint/go.mod golangci-lint
 CLUSTER := $(GO) run ./test/env/cmd
 
+# The seed of the property tests that use rapid. 0 picks a new one for each run.
+export RAPID_SEED ?= 2026
 # Rounds of each kind in test-race.
 ROUNDS ?= 1000
 # The seed of test-race, and the first seed of test-lifecycle. That also takes a list: 7,12.

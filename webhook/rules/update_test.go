@@ -84,6 +84,12 @@ func TestWhatAnUpdateIsForgivenWasWrongBefore(t *testing.T) {
 		in := input()
 		set := sets[rapid.SampledFrom(expressions).Draw(r, "rule")]
 		in.OldObject, in.Object = autoscaler.Draw(r, "old"), autoscaler.Draw(r, "new")
+		// Two independent objects rarely differ in the pause alone.
+		paused := in.OldObject.DeepCopy()
+		paused.Spec.Paused = true
+		if rapid.IntRange(0, 4).Draw(r, "kind of update") == 4 {
+			in.Object = paused
+		}
 		errs, forgiven := set.Check(t.Context(), in)
 		before := in
 		before.Object, before.OldObject = in.OldObject, nil
@@ -92,7 +98,9 @@ func TestWhatAnUpdateIsForgivenWasWrongBefore(t *testing.T) {
 		after.OldObject = nil
 		wrongAfter, _ := set.Check(t.Context(), after)
 		assert.Equal(r, len(wrongAfter), len(errs)+len(forgiven), "what is wrong is told either way")
-		if len(forgiven) > 0 {
+		if !in.OldObject.Spec.Paused && assert.ObjectsAreEqual(paused.Spec, in.Object.Spec) {
+			assert.Empty(r, errs, "pausing is never denied")
+		} else if len(forgiven) > 0 {
 			assert.NotEmpty(r, wrongBefore)
 		}
 	})
