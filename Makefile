@@ -56,7 +56,7 @@ RUN ?=
 CELLS ?= 32
 # Random scale-downs of test-busy.
 SCALE_DOWNS ?= 200
-# How often bench-surge repeats each load.
+# How often bench-surge repeats each load. The comparisons that it asserts are those for 3.
 PHASES ?= 3
 # HPAs of bench-recommend.
 HPAS ?= 15

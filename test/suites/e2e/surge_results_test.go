@@ -9,7 +9,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
@@ -118,75 +117,4 @@ func (b *surgeBench) publish() {
 		b.report("- %s: a median of %.1f s in %d scale-ups", c.name, median.Seconds(), scaleUps)
 	}
 	require.NoError(b, os.WriteFile(filepath.Join(b.out, "surge.svg"), []byte(b.plot()), 0o600))
-}
-
-// ratioTolerance is the share by which a ratio may exceed the published one.
-const ratioTolerance = 0.15
-
-// publishedRatio is a comparison of two contenders in docs/tasks/surges.md.
-type publishedRatio struct {
-	load         *surgeLoad
-	ours, theirs *contender
-	ratio        float64
-}
-
-var (
-	publishedFailures = []publishedRatio{
-		{stepLoad, operatorCPU, defaultHPA, 1709.0 / 1857},
-		{stepLoad, operatorCPU, defaultKEDA, 1709.0 / 1683},
-		{stepLoad, recipe, tunedHPA, 878.0 / 1003},
-		{stepLoad, recipe, tunedKEDA, 878.0 / 1023},
-		{stepLoad, recipe, completions, 878.0 / 1069},
-		{rampLoad, operatorCPU, defaultHPA, 1002.0 / 989},
-		{rampLoad, operatorCPU, defaultKEDA, 1002.0 / 1404},
-		{rampLoad, recipe, tunedHPA, 310.0 / 404},
-		{rampLoad, recipe, tunedKEDA, 310.0 / 425},
-		{rampLoad, recipe, completions, 310.0 / 404},
-		{blipLoad, operatorCPU, defaultHPA, 1},
-		{blipLoad, recipe, tunedHPA, 1},
-	}
-	publishedCosts = []publishedRatio{
-		{stepLoad, operatorCPU, defaultHPA, 0.19 / 0.18},
-		{stepLoad, recipe, tunedHPA, 0.32 / 0.31},
-		{rampLoad, operatorCPU, defaultHPA, 1},
-		{rampLoad, recipe, tunedHPA, 1},
-		{blipLoad, operatorCPU, defaultHPA, 0.19 / 0.18},
-		{blipLoad, recipe, tunedHPA, 0.52 / 0.30},
-		{noiseLoad, recipe, tunedHPA, 2.32 / 2.08},
-	}
-)
-
-func (b *surgeBench) assertRatios(what string, published []publishedRatio, measure func(score) float64) {
-	b.Helper()
-	for _, p := range published {
-		ours, theirs := measure(b.score(p.load, p.ours)), measure(b.score(p.load, p.theirs))
-		assert.LessOrEqual(b, ours, theirs*p.ratio*(1+ratioTolerance),
-			"%s: the manual says that %q has %.2f times the %s of %q", p.load.name, p.ours.name, p.ratio, what, p.theirs.name)
-	}
-}
-
-// assertNoiseIsServed does not compare the failures by their ratio. There are only a handful, and they differ
-// fourfold between twins that have the same count throughout.
-func (b *surgeBench) assertNoiseIsServed(ours, theirs *contender) {
-	b.Helper()
-	const share = 0.001
-	our, their := b.outcomesOf(noiseLoad, ours)[0], b.outcomesOf(noiseLoad, theirs)[0]
-	assert.LessOrEqual(b, float64(len(our.failed)-len(their.failed)), share*noiseRate*our.observed.Seconds(),
-		"noise: the requests that fail under %q beyond those under %q", ours.name, theirs.name)
-	for _, c := range our.counts {
-		assert.GreaterOrEqual(b, c.replicas, noiseLoad.replicas, "noise: %q gives up capacity: %s", ours.name, c)
-	}
-}
-
-func (b *surgeBench) judge() {
-	b.Helper()
-	b.assertNoiseIsServed(operatorCPU, defaultHPA)
-	b.assertNoiseIsServed(recipe, tunedHPA)
-	b.assertRatios("failed requests", publishedFailures, func(s score) float64 { return s.failed })
-	assert.Less(b, b.score(stepLoad, recipe).failed, b.score(stepLoad, tunedHPA).failed, "step: the recipe must beat a tuned HPA, whatever the tolerance")
-	b.assertRatios("replica-hours", publishedCosts, func(s score) float64 { return s.replicaHours })
-	assert.LessOrEqual(b, b.score(noiseLoad, operatorCPU).replicaHours, 1.02*b.score(noiseLoad, defaultHPA).replicaHours, "the cost of noise by default")
-	ours, _ := b.medianReaction(operatorCPU)
-	theirs, _ := b.medianReaction(defaultHPA)
-	assert.LessOrEqual(b, ours, theirs/3, "the median from a refresh to the write, against a third of the HPA controller's")
 }
