@@ -41,6 +41,7 @@ func TestSurge(t *testing.T) {
 	b.deploy(surges[0])
 	b.begin(noise)
 	for i, r := range surges {
+		b.placePolls(r)
 		b.begin(r)
 		// The next round's pods start while this one's are all there, so that they delay none of them.
 		b.awaitTime(r.start.Load().Add(r.load.observed - podStartup))
@@ -66,14 +67,17 @@ type round struct {
 	load *surgeLoad
 	// phase is the time from a refresh of metrics-server to a poll of the HPA controller, and from that to the surge.
 	phase time.Duration
-	twins []*twin
-	start atomic.Pointer[time.Time]
-	stop  context.CancelFunc
+	// pollDelay is the time from a scrape to a poll of the recipe, in a step or a ramp.
+	pollDelay delayRange
+	twins     []*twin
+	start     atomic.Pointer[time.Time]
+	stop      context.CancelFunc
 }
 
 func newRounds(load *surgeLoad, phases int) (rounds []*round) {
 	for i := range phases {
 		r := &round{load: load, phase: refreshPeriod * time.Duration(2*i+1) / time.Duration(2*phases)}
+		r.pollDelay = delayRange{scrapePeriod * time.Duration(i) / time.Duration(phases), scrapePeriod * time.Duration(i+1) / time.Duration(phases)}
 		for _, c := range contenders {
 			if !c.countsCompletions || load == stepLoad || load == rampLoad {
 				r.twins = append(r.twins, &twin{contender: c, service: fmt.Sprintf("%s-%d-%s", load.name, i, c.id)})
@@ -97,6 +101,7 @@ type surgeBench struct {
 	*testEnv
 	gateway       *gateway
 	refreshes     *refreshes
+	prometheusPod string
 	prometheusURL string
 	outcomes      []outcome
 }
@@ -135,6 +140,7 @@ func (b *surgeBench) scrapeGateway() {
 	var pods corev1.PodList
 	require.NoError(b, b.client.List(b.Context(), &pods, client.InNamespace(monitoring)))
 	require.Len(b, pods.Items, 1)
+	b.prometheusPod = pods.Items[0].Name
 	b.prometheusURL = "http://" + pods.Items[0].Status.PodIP + ":9090"
 }
 
