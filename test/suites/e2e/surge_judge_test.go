@@ -32,12 +32,12 @@ var publishedColumns = []struct {
 	measure surgeMeasure
 	figures surgeColumn
 }{
-	{stepLoad, byFailures, surgeColumn{recipe: 878, tunedHPA: 1003, tunedKEDA: 1023, completions: 1069, defaultKEDA: 1683, operatorCPU: 1709, defaultHPA: 1857}},
-	{stepLoad, bySecondsShort, surgeColumn{recipe: 39, tunedHPA: 44, tunedKEDA: 45, completions: 77, defaultKEDA: 92, operatorCPU: 120, defaultHPA: 129}},
+	{stepLoad, byFailures, surgeColumn{recipe: 880, tunedHPA: 1013, tunedKEDA: 1028, completions: 1055, defaultKEDA: 1656, operatorCPU: 1671, defaultHPA: 1811}},
+	{stepLoad, bySecondsShort, surgeColumn{recipe: 39, tunedHPA: 44, tunedKEDA: 45, completions: 76, defaultKEDA: 91, operatorCPU: 119, defaultHPA: 129}},
 	{stepLoad, byCost, surgeColumn{recipe: 0.32, tunedHPA: 0.31, tunedKEDA: 0.31, completions: 0.25, defaultKEDA: 0.21, operatorCPU: 0.19, defaultHPA: 0.18}},
-	{rampLoad, byFailures, surgeColumn{recipe: 310, tunedHPA: 404, tunedKEDA: 425, completions: 404, defaultKEDA: 1404, operatorCPU: 1002, defaultHPA: 989}},
-	{rampLoad, bySecondsShort, surgeColumn{recipe: 47, tunedHPA: 48, tunedKEDA: 49, completions: 64, defaultKEDA: 105, operatorCPU: 115, defaultHPA: 109}},
-	{rampLoad, byCost, surgeColumn{recipe: 0.31, tunedHPA: 0.31, tunedKEDA: 0.31, completions: 0.29, defaultKEDA: 0.23, operatorCPU: 0.24, defaultHPA: 0.24}},
+	{rampLoad, byFailures, surgeColumn{recipe: 320, tunedHPA: 405, tunedKEDA: 423, completions: 390, defaultKEDA: 1410, operatorCPU: 941, defaultHPA: 1043}},
+	{rampLoad, bySecondsShort, surgeColumn{recipe: 47, tunedHPA: 48, tunedKEDA: 49, completions: 62, defaultKEDA: 102, operatorCPU: 111, defaultHPA: 111}},
+	{rampLoad, byCost, surgeColumn{recipe: 0.31, tunedHPA: 0.31, tunedKEDA: 0.31, completions: 0.29, defaultKEDA: 0.23, operatorCPU: 0.24, defaultHPA: 0.23}},
 	{blipLoad, byCost, surgeColumn{recipe: 0.52, tunedHPA: 0.30, tunedKEDA: 0.30, defaultKEDA: 0.18, operatorCPU: 0.19, defaultHPA: 0.18}},
 	{noiseLoad, byCost, surgeColumn{recipe: 2.32, tunedHPA: 2.08, tunedKEDA: 2.08, defaultKEDA: 2.08, operatorCPU: 2.08, defaultHPA: 2.08}},
 	// Of these, the page says only that they are about equal.
