@@ -142,8 +142,8 @@ type Contention struct {
 	Changes int32 `json:"changes"`
 	// time is when the last change was made.
 	Time metav1.Time `json:"time"`
-	// retryTime is when the operator reverts the change: immediately, or up to 15 seconds later if the
-	// other writer keeps repeating it.
+	// retryTime is when the operator restores a lowered count: immediately, or up to 15 seconds later if the
+	// other writer keeps repeating the change. A higher count can stay for one scale-down window.
 	RetryTime metav1.Time `json:"retryTime"`
 }
 

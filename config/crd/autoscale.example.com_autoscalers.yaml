@@ -1630,8 +1630,8 @@ spec:
                     type: string
                   retryTime:
                     description: |-
-                      retryTime is when the operator reverts the change: immediately, or up to 15 seconds later if the
-                      other writer keeps repeating it.
+                      retryTime is when the operator restores a lowered count: immediately, or up to 15 seconds later if the
+                      other writer keeps repeating the change. A higher count can stay for one scale-down window.
                     format: date-time
                     type: string
                   time:

@@ -228,7 +228,7 @@ groups:
     annotations:
       summary: Another writer has changed the replica count of AutoScaler {{ or $labels.exported_namespace $labels.namespace }}/{{ $labels.autoscaler }}, {{ $value }} times in a row.
       description: >-
-        The operator restores the count each time, within 15 seconds. The AbleToScale condition names the
+        The operator restores a lowered count within 15 seconds. The AbleToScale condition names the
         other writer's field manager.
       runbook_url: RUNBOOK_URL#autoscalecontended
 

@@ -236,7 +236,7 @@ tests:
     - exp_labels: {namespace: shop, autoscaler: web, severity: warning}
       exp_annotations:
         summary: Another writer has changed the replica count of AutoScaler shop/web, 3 times in a row.
-        description: The operator restores the count each time, within 15 seconds. The AbleToScale condition names the other writer's field manager.
+        description: The operator restores a lowered count within 15 seconds. The AbleToScale condition names the other writer's field manager.
         runbook_url: RUNBOOK_URL#autoscalecontended
 - name: there is no Deployment
   input_series:
