@@ -98,7 +98,7 @@ var excuses = [excuseLimit]struct{ name, page, sentence string }{
 	waitsForJobs:      {"the scale-down waits for busy pods", "tasks/busy-pods.md", "A scale-down removes what it safely can and waits for the rest"},
 	jobDisrupted:      {"a rollout, an eviction or a lost node ended the job", "tasks/busy-pods.md", "**Something else removes the pod**, such as a rollout, a node drain or an eviction."},
 	jobScaledByOthers: {"somebody else's scale-down ended the job", "tasks/busy-pods.md", "`kubectl scale --replicas=0` never wait."},
-	jobIsNew:          {"the job began after the newest sample", "tasks/busy-pods.md", "**It began after the newest sample**, which can be 45 s old."},
+	jobIsNew:          {"the job began after the newest sample", "tasks/busy-pods.md", "**It began after the newest sample**, which can be 45 s old if the pods are scraped every 30 s."},
 	jobNeverSeen:      {"the pod was never Ready or seen busy", "tasks/busy-pods.md", "counts as busy if it has been Ready or busy"},
 	jobTurnedUnready:  {"the busy pod had just turned unready", "tasks/busy-pods.md", "**The order changes at the last moment**, because the pod turns unready"},
 	waitIsOver:        {"the wait for the job was over", "tasks/busy-pods.md", "the least busy pods go"},
