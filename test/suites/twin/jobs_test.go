@@ -70,6 +70,8 @@ type jobPool struct {
 	samples       []jobSample
 	// grace is how long a removed worker goes on with its job.
 	grace time.Duration
+	// end is when the benchmark stops. No worker costs anything after that, even if it is still ending its job.
+	end time.Duration
 
 	replicaTime, finishedWork, lostWork, waited time.Duration
 	finished, interrupted                       int
@@ -98,7 +100,7 @@ func (p *jobPool) step(now, elapsed time.Duration, pods map[string]bool) {
 			continue
 		}
 		if !stays {
-			p.replicaTime += min(max(left, 0), p.grace)
+			p.replicaTime += max(0, min(left, p.grace, p.end-now))
 		}
 		delete(p.running, pod)
 	}

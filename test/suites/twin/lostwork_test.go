@@ -41,7 +41,11 @@ const (
 	sparing  workerScaler = "AutoScaler"
 	control  workerScaler = "AutoScaler without busyThreshold"
 	plainHPA workerScaler = "HPA"
+	// gracefulHPA scales workers whose grace period covers the longest job. All others have the manual's.
+	gracefulHPA workerScaler = "HPA with a grace period of 900 s"
 )
+
+func (s workerScaler) isHPA() bool { return s == plainHPA || s == gracefulHPA }
 
 // contender is an autoscaler with its scale-down window in seconds.
 type contender struct {
@@ -58,6 +62,7 @@ var (
 	contenders = []contender{
 		{sparing, 0}, {sparing, 60}, {sparing, 300}, {control, 60}, {control, 300},
 		{plainHPA, 0}, {plainHPA, 60}, {plainHPA, 150}, {plainHPA, 300}, {plainHPA, 600},
+		{gracefulHPA, 0}, {gracefulHPA, 60}, {gracefulHPA, 300},
 	}
 )
 
@@ -65,7 +70,8 @@ var (
 type score struct{ cost, lost float64 }
 
 // TestLostWork runs the same jobs under HPAs and under the manual's AutoScaler, in real time. The same AutoScaler
-// without its busyThreshold is the control, which has to miss the aim for long jobs.
+// without its busyThreshold is the control, which has to miss the aim for long jobs. The aims hold only against an HPA
+// with the same grace period: with a long one it loses nothing, and only the cost is left to compare.
 func TestLostWork(t *testing.T) {
 	const length = 30 * time.Minute
 	bed := twinbed.Start(t, env.ControllerFlags("--drop-events"))
@@ -73,7 +79,7 @@ func TestLostWork(t *testing.T) {
 	for _, series := range allSeries {
 		for _, one := range contenders {
 			for _, seed := range jobSeeds {
-				c.byNamespace[bed.Namespace(t)] = &pool{one, series, jobPool{future: series.draw(seed, length), running: map[string]job{}}}
+				c.byNamespace[bed.Namespace(t)] = &pool{one, series, jobPool{end: length, future: series.draw(seed, length), running: map[string]job{}}}
 			}
 		}
 	}
@@ -133,7 +139,10 @@ func (s *jobSeries) check(t *testing.T, scores map[contender]score) {
 		}
 	}
 	for _, one := range contenders {
-		if one.scaler == plainHPA {
+		if one.scaler == gracefulHPA {
+			assert.Zero(t, scores[one].lost, "the minutes that %v loses", one)
+		}
+		if one.scaler.isHPA() {
 			continue
 		}
 		ours := scores[one]
@@ -172,4 +181,22 @@ func TestLostAtCost(t *testing.T) {
 	t.Run("takes the cheapest HPA if all cost more", func(t *testing.T) { assert.Equal(t, 30.0, lostAtCost(hpas, 3)) })
 	t.Run("interpolates between two windows", func(t *testing.T) { assert.Equal(t, 20.0, lostAtCost(hpas, 5)) })
 	t.Run("takes a cheaper HPA that loses less", func(t *testing.T) { assert.Equal(t, 10.0, lostAtCost(hpas, 9)) })
+}
+
+func TestLostWorkOfARemovedWorker(t *testing.T) {
+	for _, c := range []struct {
+		name                   string
+		grace, end, lost, cost time.Duration
+	}{
+		{name: "loses a job that outlasts the grace period", grace: time.Minute, end: time.Hour, lost: 3 * time.Minute, cost: time.Minute},
+		{name: "finishes a job within the grace period, and costs until then", grace: longestJob, end: time.Hour, cost: 8 * time.Minute},
+		{name: "costs nothing after the end of the benchmark", grace: longestJob, end: 5 * time.Minute, cost: 3 * time.Minute},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			p := jobPool{grace: c.grace, end: c.end, running: map[string]job{"removed": {takes: 10 * time.Minute}}}
+			p.step(2*time.Minute, 0, nil)
+			assert.Equal(t, c.lost, p.lostWork)
+			assert.Equal(t, c.cost, p.replicaTime)
+		})
+	}
 }

@@ -53,6 +53,9 @@ func (c *contest) install(t *testing.T, admin client.Client) {
 	}
 	for namespace, p := range c.byNamespace {
 		workers := script.Object[appsv1.Deployment](t, "busy-pods", "Deployment")
+		if p.scaler == gracefulHPA {
+			workers.Spec.Template.Spec.TerminationGracePeriodSeconds = new(int64(longestJob.Seconds()))
+		}
 		p.grace = time.Duration(*workers.Spec.Template.Spec.TerminationGracePeriodSeconds) * time.Second
 		for _, object := range []client.Object{workers, p.autoscaler(t)} {
 			object.SetNamespace(namespace)
@@ -74,7 +77,7 @@ func (p *pool) autoscaler(t *testing.T) client.Object {
 	if p.scaler == control {
 		jobs.BusyThreshold, a.Spec.MaxBusyWaitSeconds = "", nil
 	}
-	if p.scaler != plainHPA {
+	if !p.scaler.isHPA() {
 		return a
 	}
 	target := func(m *v1alpha1.MetricSpec) autoscalingv2.MetricTarget {
