@@ -88,6 +88,8 @@ func (p *jobPool) step(now, elapsed time.Duration, pods map[string]bool) {
 		_, stays := pods[pod]
 		left := j.started + j.takes - now
 		switch {
+		case !stays && left <= p.grace && left > p.end-now:
+			// The job is safe, but it has not finished when the benchmark ends.
 		case left <= 0, !stays && left <= p.grace:
 			p.finished++
 			p.finishedWork += j.takes

@@ -187,16 +187,18 @@ func TestLostWorkOfARemovedWorker(t *testing.T) {
 	for _, c := range []struct {
 		name                   string
 		grace, end, lost, cost time.Duration
+		finished               int
 	}{
 		{name: "loses a job that outlasts the grace period", grace: time.Minute, end: time.Hour, lost: 3 * time.Minute, cost: time.Minute},
-		{name: "finishes a job within the grace period, and costs until then", grace: longestJob, end: time.Hour, cost: 8 * time.Minute},
-		{name: "costs nothing after the end of the benchmark", grace: longestJob, end: 5 * time.Minute, cost: 3 * time.Minute},
+		{name: "finishes a job within the grace period, and costs until then", grace: longestJob, end: time.Hour, cost: 8 * time.Minute, finished: 1},
+		{name: "neither costs nor finishes anything after the end of the benchmark", grace: longestJob, end: 5 * time.Minute, cost: 3 * time.Minute},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			p := jobPool{grace: c.grace, end: c.end, running: map[string]job{"removed": {takes: 10 * time.Minute}}}
 			p.step(2*time.Minute, 0, nil)
 			assert.Equal(t, c.lost, p.lostWork)
 			assert.Equal(t, c.cost, p.replicaTime)
+			assert.Equal(t, c.finished, p.finished)
 		})
 	}
 }
