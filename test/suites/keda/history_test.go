@@ -34,6 +34,16 @@ func (h history) counts() []int32 {
 	return counts
 }
 
+func (h history) hasSettledAt(count int32) bool {
+	return h.last().replicas == count && time.Since(h.last().at) > quiet
+}
+
+func (h history) hasReturnedTo(count int32) bool {
+	counts := h.counts()
+	first := slices.Index(counts, count)
+	return first >= 0 && slices.Contains(counts[first+1:], count)
+}
+
 func (h history) String() string {
 	var text strings.Builder
 	fmt.Fprint(&text, h[0].replicas)

@@ -236,7 +236,9 @@ func activationCases() []twinCase {
 			newCase("activation by one of two triggers", toZero.with(above20, prometheus("b")), 0, both(0, a(15), b(0)), both(2, b(0.5)), both(0, b(0))),
 			newCase("activation while another trigger fails", toZero.with(prometheus("a"), prometheus("b")), 0, both(2, a(15), set("b", failing)), both(2, a(0))),
 			newCase("activation with an idle count of 0", scaledObject{minimum: 2, spec: "idleReplicaCount: 0"}.with(prometheus("a")), 0, both(2, a(5)), both(0, a(0)), both(3, a(25))),
-			newCase("activation with an idle count of 1", scaledObject{minimum: 2, spec: "idleReplicaCount: 1"}.with(prometheus("a")), 3, both(3, a(25)), apart(1, 2, idleAboveZero, a(0))),
+			// KEDA sets the idle count at each poll, and its HPA restores the minimum at each sync.
+			newCase("activation with an idle count of 1", scaledObject{minimum: 2, spec: "idleReplicaCount: 1"}.with(prometheus("a")), 3,
+				both(3, a(25)), apart(1, 2, idleAboveZero, a(0)).flapping()),
 			newCase("activation that is forced", scaledObject{annotation: "force-activation: 'true'"}.with(prometheus("a")), 2, both(1, a(0)), both(1)),
 			newCase("activation that is forced at 0", scaledObject{annotation: "force-activation: 'true'"}.with(prometheus("a")), 0, apart(1, 0, alwaysActive, a(0))),
 			newCase("activation below 0", toZero.with(prometheus("a", "activationThreshold: '-1'")), 0, apart(1, 0, alwaysActive, a(0))),

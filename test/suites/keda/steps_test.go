@@ -51,6 +51,8 @@ type step struct {
 	atCronTime bool
 	// isTransient means that the counts last only until a window or a cooldown has passed.
 	isTransient bool
+	// flaps means that the original never settles, but leaves its count and returns to it.
+	flaps bool
 }
 
 func both(count int32, actions ...action) step {
@@ -78,6 +80,11 @@ func (s step) soon() step {
 
 func (s step) forNow() step {
 	s.isTransient = true
+	return s
+}
+
+func (s step) flapping() step {
+	s.flaps = true
 	return s
 }
 

@@ -208,8 +208,11 @@ func (tw *twins) check(i int, s step, begin time.Time) bool {
 		if i > 0 && (len(theirs) == 1 || len(ours) == 1) && !s.isTransient {
 			duration = hold
 		}
-		return theirs.last().replicas == s.original && ours.last().replicas == s.draft &&
-			time.Since(begin) > duration && min(time.Since(theirs.last().at), time.Since(ours.last().at)) > quiet
+		originalIsDone := theirs.hasSettledAt(s.original)
+		if s.flaps {
+			originalIsDone = theirs.hasReturnedTo(s.original)
+		}
+		return originalIsDone && ours.hasSettledAt(s.draft) && time.Since(begin) > duration
 	})
 	summary := fmt.Sprintf("step %d: original %s; draft %s", i, theirs, ours)
 	tw.Log(summary)
