@@ -64,12 +64,12 @@ func (o *Owner) write(ctx context.Context, as binding.Ownership, kind workload.K
 }
 
 // unchangedScale returns the workload's live scale if the AutoScaler's spec, the workload and its count
-// are those of the decision.
+// are those of the decision. The spec is read live too: the cache can show a person's count before their pause.
 func (o *Owner) unchangedScale(ctx context.Context, f *count.Facts) (*autoscalingv1.Scale, error) {
 	ctx, cancel := context.WithTimeout(ctx, claimDeadline)
 	defer cancel()
 	var latest v1alpha1.AutoScaler
-	if err := o.Client.Get(ctx, client.ObjectKeyFromObject(f.AutoScaler), &latest); err != nil {
+	if err := o.Arbiter.Live.Get(ctx, client.ObjectKeyFromObject(f.AutoScaler), &latest); err != nil {
 		return nil, err
 	}
 	if latest.UID != f.AutoScaler.UID || latest.Generation != f.AutoScaler.Generation {

@@ -25,10 +25,10 @@ func (e *evaluation) scale(replicas int32) (write count.Attempt) {
 }
 
 func TestScale(t *testing.T) {
-	t.Run("reads the count, verifies the claim, and writes", func(t *testing.T) {
+	t.Run("reads the spec and the count, verifies the claim, and writes", func(t *testing.T) {
 		e := newFixture(t).evaluate()
 		write := e.scale(7)
-		assert.Equal(t, []string{"cached get AutoScaler", readScale, readBinding, writeScale}, e.Requests)
+		assert.Equal(t, []string{"get AutoScaler", readScale, readBinding, writeScale}, e.Requests)
 		assert.Equal(t, "7 Held closed", e.summary())
 		after := e.facts().Target
 		assert.True(t, after.ScaledByUs())
@@ -71,6 +71,17 @@ func TestScale(t *testing.T) {
 		e.Before(writeScale, func() { e.personScales(0) })
 		assert.True(t, apierrors.IsConflict(e.scale(7).Err))
 		assert.Equal(t, "0 Held closed", e.summary())
+	})
+	t.Run("does not undo a count that was set during a pause which the cache has yet to see", func(t *testing.T) {
+		f := newFixture(t)
+		f.personScales(12)
+		e := f.evaluate()
+		f.FreezeCache(f.scaler.DeepCopy())
+		f.scaler.Spec.Paused = true
+		f.scaler.Generation++
+		f.Put(f.scaler)
+		assert.True(t, apierror.IsStale(e.scale(5).Err))
+		assert.Equal(t, "12 Held closed", e.summary())
 	})
 	t.Run("restores a removed count, unless it has been set since", func(t *testing.T) {
 		e := newFixture(t, countIsUnset).evaluate()
