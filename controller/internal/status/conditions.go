@@ -241,7 +241,7 @@ func (o *Outcome) metricsAvailable() metav1.Condition {
 		case validity != scaling.Valid:
 			problems = append(problems, fmt.Sprintf("%s (%s)", message, reason))
 			first = cmp.Or(first, reason)
-			onlyStarting = onlyStarting && o.Metrics.AwaitsNewPods(i, o.Target.Created, o.Now)
+			onlyStarting = onlyStarting && (reason == v1alpha1.ReasonAwaitingSamples || o.Metrics.AwaitsNewPods(i, o.Target.Created, o.Now))
 		case s.Message != "":
 			notes = append(notes, message)
 		}

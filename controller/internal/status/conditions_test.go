@@ -23,6 +23,7 @@ import (
 	"example.com/platform/autoscale-operator/controller/internal/apierror"
 	"example.com/platform/autoscale-operator/controller/internal/condition"
 	"example.com/platform/autoscale-operator/controller/internal/count"
+	"example.com/platform/autoscale-operator/controller/internal/sampling"
 	"example.com/platform/autoscale-operator/controller/internal/target"
 	"example.com/platform/autoscale-operator/scaling"
 	"example.com/platform/autoscale-operator/test/env/builders"
@@ -207,6 +208,27 @@ func TestAMetricIsDescribedAsTheDecisionTookIt(t *testing.T) {
 	assert.Equal(t, scaling.ReasonInvalidValue, got.Reason)
 	assert.Equal(t, `metric "b": the value is no load (InvalidValue); `+
 		`metric "c": the query matched no series (NoData)`, got.Message)
+}
+
+func TestNewPodsAndAMissingFirstSampleAreNoFailure(t *testing.T) {
+	newPods, awaited := invalid(v1alpha1.ReasonNoMeasuredPods, "starting"), invalid(v1alpha1.ReasonAwaitingSamples, "waiting")
+	newPods.Pods = &scaling.PodLoad{}
+	for name, tc := range map[string]struct {
+		samples []scaling.Sample
+		want    metav1.ConditionStatus
+	}{
+		"new pods first":       {[]scaling.Sample{newPods, awaited}, metav1.ConditionUnknown},
+		"new pods last":        {[]scaling.Sample{awaited, newPods}, metav1.ConditionUnknown},
+		"with a failing query": {[]scaling.Sample{newPods, awaited, invalid("Timeout", "no response")}, metav1.ConditionFalse},
+	} {
+		t.Run(name, func(t *testing.T) {
+			o := managing()
+			o.AutoScaler = builders.MakeAutoScaler("production", "web").Metric("a", "p", "1").Metric("b", "p", "1").Metric("c", "p", "1").Obj()
+			o.Decision.TotalMetrics = 0
+			o.Metrics.Samples, o.Metrics.Inputs, o.Metrics.Starting = tc.samples, make([]sampling.Input, len(tc.samples)), true
+			assert.Equal(t, tc.want, o.metricsAvailable().Status)
+		})
+	}
 }
 
 func TestAPauseSaysUntilWhenAndWhy(t *testing.T) {
