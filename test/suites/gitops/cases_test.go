@@ -190,7 +190,7 @@ func switchHPAOff(count int32, waits bool) func(*service) {
 		s.awaitHPA()
 		if waits {
 			s.deploy(besideHPA())
-			s.awaitReason(v1alpha1.ReasonWaitingForRelease)
+			s.awaitWaiting()
 		}
 		s.startWatching()
 

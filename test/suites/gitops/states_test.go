@@ -53,7 +53,7 @@ var (
 	}}
 	waiting = &state{name: "waiting", count: demanded, release: besideHPA(), load: demanded, enter: func(s *service) {
 		s.awaitHPA()
-		s.awaitReason(v1alpha1.ReasonWaitingForRelease)
+		s.awaitWaiting()
 	}}
 
 	states = []*state{scaling, idle, waking, paused, stopped, waiting}
@@ -84,6 +84,12 @@ func (s *service) awaitIdle() {
 	s.awaitCount(0)
 	s.awaitReason(v1alpha1.ReasonIdle)
 	s.awaitGuard("the guard knows that the workload is idle", func() bool { return strings.Contains(s.guard(), workload+"@idle") })
+}
+
+func (s *service) awaitWaiting() {
+	s.Helper()
+	s.awaitReason(v1alpha1.ReasonWaitingForRelease)
+	s.awaitGuard("the guard knows that the AutoScaler waits", func() bool { return strings.Contains(s.guard(), workload+"@open") })
 }
 
 // awaitHPA lets the HPA scale the service. The AutoScaler sees a lower load, so it can only arrive at the
