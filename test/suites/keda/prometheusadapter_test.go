@@ -74,7 +74,7 @@ func adapterCases() []twinCase {
 			newCase("External to zero", hpa(0, externalTotal("work")), 2, both(0, a(0)), both(3, a(25)), both(0, a(0))),
 			newCase("External that fails at 0", hpa(0, externalTotal("work")), 1, both(0, a(0)), apart(0, 1, wakesOnFailure, set("a", failing)).after(5*time.Minute)),
 			newCase("External that has just failed", hpa(1, externalTotal("work"), cpuMetric), 2,
-				both(3, a(5), cpu(1.25)), both(3, set("a", failing)).forNow(), apart(3, 1, lastValue, cpu(0))),
+				both(3, a(5), cpu(1.25)), apart(3, 1, lastValue, fail("a"), cpu(0))),
 			newCase("External to zero alongside cpu", hpa(0, externalTotal("work"), cpuMetric), 1, both(2, a(15), cpu(0.2)), apart(1, 0, lastPod, a(0))),
 			newCase("Object to zero", hpa(0, objectTotal), 2, both(0, a(0)), both(3, a(25)), both(0, set("a", nan))),
 		},

@@ -3,6 +3,7 @@
 package keda
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -122,6 +123,15 @@ type action func(*twins)
 
 func set(signal string, v value) action {
 	return func(tw *twins) { tw.bed.exporter.set(tw.namespace, signal, v) }
+}
+
+// fail returns as soon as the signal's queries fail, so that the next action happens while its last sample is still valid.
+func fail(signal string) action {
+	return func(tw *twins) {
+		set(signal, failing)(tw)
+		collides := fmt.Sprintf("count(work{namespace=%q, signal=%q}) > 1", tw.namespace, signal)
+		await(tw.T, "the queries to fail", func() bool { return tw.bed.PrometheusHas(tw.T, collides) })
+	}
 }
 
 func a(n float64) action { return set("a", number(n)) }

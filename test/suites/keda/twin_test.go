@@ -187,6 +187,7 @@ func (tw *twins) play() {
 			assert.Regexp(tw, s.because.note, notes, "step %d: a Review comment or a general note must name the difference", i)
 		}
 		if !tw.check(i, s, begin) {
+			tw.Log("a scrape has failed, which empties every signal until the next one:", tw.bed.PrometheusHas(tw.T, `min_over_time(up{job="services"}[15m]) == 0`))
 			tw.logAutoscalers()
 			return
 		}
