@@ -79,7 +79,7 @@ func Kustomization(ctx context.Context) (*apiextensionsv1.CustomResourceDefiniti
 
 // CertManager returns the Certificate, Issuer and ClusterIssuer CRDs.
 func CertManager(ctx context.Context) ([]*apiextensionsv1.CustomResourceDefinition, error) {
-	return read(ctx, "github.com/cert-manager/cert-manager@v1.21.2", "h1:UWgoYM+KLNtRlqmoWOKjKBOBUPVHeepQ6/ac3ERJW68=",
+	return read(ctx, "github.com/cert-manager/cert-manager@v1.21.3", "h1:s5xNJPfWSiBWLAxMmXw8runfcXMVVWM4kcMpZ1OODbY=",
 		"deploy/crds/cert-manager.io_certificates.yaml", "deploy/crds/cert-manager.io_issuers.yaml", "deploy/crds/cert-manager.io_clusterissuers.yaml")
 }
 
