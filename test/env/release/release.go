@@ -18,18 +18,19 @@ import (
 type Commit string
 
 // The releases. Second has neither pod metrics, kinds other than Deployment, nor scaling to zero.
-// Third is the last that reported version 0.1.0, Fourth is 0.2.0, Fifth is 0.3.0, and Latest is 0.4.0.
+// Third is the last that reported version 0.1.0, Fourth is 0.2.0, Fifth is 0.3.0, Sixth is 0.4.0, and Latest is 0.5.0.
 const (
 	First  Commit = "c90413b"
 	Second Commit = "a57352c"
 	Third  Commit = "11455b0"
 	Fourth Commit = "b3b2b63"
 	Fifth  Commit = "af153b4d"
-	Latest Commit = "22aaeecf"
+	Sixth  Commit = "22aaeecf"
+	Latest Commit = "0ed7fc17"
 )
 
 // All lists the releases, oldest first.
-var All = []Commit{First, Second, Third, Fourth, Fifth, Latest}
+var All = []Commit{First, Second, Third, Fourth, Fifth, Sixth, Latest}
 
 // Each runs a subtest for each release.
 func Each(t *testing.T, test func(*testing.T, Commit)) {
