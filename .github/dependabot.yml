@@ -2,7 +2,7 @@ version: 2
 updates:
   # One pull request covers all modules, because make verify requires them to share their versions.
   - package-ecosystem: gomod
-    directories: [/, /hack/*, /test/tools/*]
+    directories: [/, /hack/*, /test/suites/hpa, /test/tools/*]
     schedule:
       interval: weekly
     allow:

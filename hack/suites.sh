@@ -38,9 +38,9 @@ suite() {
 		named_tests 'deploytools upgrade integration' TestInstall TestStoredObjects TestEachToolReleasesWhatAnAutoScalerHolds \
 			TestGuardOfKinds TestIgnoreManifestZero 'TestBusyPods/.*can_change_nothing_else.*' ;;
 	hpa) ## Our policy and our simulated HPA against the code of Kubernetes' controller.
-		cd test/tools/hpa && go_test '' . ;;
+		cd test/suites/hpa && go_test '' . ;;
 	days) ## The scaling rules against the HPA controller in virtual time: all named days, and the drawn DAYS=1-100.
-		cd test/tools/hpa && go_test '' ./days ;;
+		cd test/suites/hpa && go_test '' ./days ;;
 
 	##@ A release (make test-release, or SUITES='twin busy' for a part) runs these:
 	operator) ## The binaries of the operator and the plugin, and the manual's commands, in real time.
@@ -54,7 +54,7 @@ suite() {
 	image) ## The image builder.
 		cd hack/image && go_test '' . ;;
 	draw) ## Many drawn days, with the summary that the manual quotes. DAYS=1-2000
-		cd test/tools/hpa && DAYS=${DAYS:-1-2000} long_test -run='^TestDrawnDays$' ./days ;;
+		cd test/suites/hpa && DAYS=${DAYS:-1-2000} long_test -run='^TestDrawnDays$' ./days ;;
 	twin) ## The operator alongside Kubernetes' HPA controller, in real time.
 		long_test ./test/suites/twin ;;
 	busy) ## Random scale-downs remove no busy pod. SCALE_DOWNS=200

@@ -1,6 +1,6 @@
 // Package hpa is the algorithm of Kubernetes' own HorizontalPodAutoscaler, as a pure
 // function of time, count and metrics, for metrics of type External or Object with a
-// target of type AverageValue: those that a Prometheus adapter serves. test/tools/hpa
+// target of type AverageValue: those that a Prometheus adapter serves. test/suites/hpa
 // compares what it decides with the controller of Kubernetes.
 //
 // For each metric, with pods = the replicas that exist:

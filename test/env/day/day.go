@@ -1,5 +1,5 @@
 // Package day describes what happens to one service, and plays that under an autoscaler. The same day runs in virtual
-// time in test/tools/hpa/days, and on a real API server in test/suites/twin. Its pods are those of test/env/podmodel.
+// time in test/suites/hpa/days, and on a real API server in test/suites/twin. Its pods are those of test/env/podmodel.
 package day
 
 import (

@@ -1,4 +1,4 @@
-module example.com/platform/autoscale-operator/test/tools/hpa
+module example.com/platform/autoscale-operator/test/suites/hpa
 
 go 1.26.7
 
