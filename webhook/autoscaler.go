@@ -176,7 +176,7 @@ func (v *AutoScalerValidator) limitPerTarget(ctx context.Context, old, a *v1alph
 		client.MatchingFields{binding.AutoScalerTarget: string(targetOf(a))})
 	if err == nil && len(others.Items) == binding.MaxPerTarget {
 		r.errs = append(r.errs, field.Forbidden(targetPath, fmt.Sprintf(
-			"%s already has %d AutoScalers, the maximum; delete one of them first (kubectl -n %s get autoscalers)",
+			"%s already has %d AutoScalers, the maximum; remove one from your manifests a deploy earlier (kubectl -n %s get autoscalers lists them)",
 			targetOf(a).Describe(), binding.MaxPerTarget, a.Namespace)))
 	}
 	return err

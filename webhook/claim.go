@@ -69,10 +69,26 @@ func (v *AutoScalerValidator) addConflict(ctx context.Context, a *v1alpha1.AutoS
 	case v.mayWait(a):
 		r.waitWarning = fmt.Sprintf(warnWaits, conflict.Reason())
 	default:
-		r.errs = append(r.errs, field.Forbidden(targetPath, conflict.Error()+", or set claimPolicy: Wait to take over when it is gone"))
+		r.errs = append(r.errs, field.Forbidden(targetPath, rejectionOf(conflict)))
 	}
 	r.warnings = append(r.warnings, v.pauseWarnings(ctx, a, conflict)...)
 	return nil
+}
+
+// rejectionOf advises only changes of manifests, because its reader's change may not be merged yet. Deleting the other
+// autoscaler, as the conflict itself advises, would leave the workload without one until then.
+func rejectionOf(conflict binding.Conflict) string {
+	if held, ok := errors.AsType[*binding.HeldError](conflict); ok && (held.Pending || held.Other != "") {
+		return held.Error() + ", or set claimPolicy: Wait to take over when it is gone"
+	}
+	other := "that autoscaler"
+	var precaution string
+	// Of the managers that can be deleted, only KEDA's HPA has a creator.
+	if manager, ok := errors.AsType[*binding.ManagerError](conflict); ok && (manager.Kind == "ScaledObject" || manager.CreatedBy != "") {
+		other = cmp.Or(manager.CreatedBy, other)
+		precaution = ", and make sure that restoreToOriginalReplicaCount is off a deploy earlier"
+	}
+	return fmt.Sprintf("%s; if this change removes %s, set claimPolicy: Wait%s; to compare the two, set dryRun: true", conflict.Reason(), other, precaution)
 }
 
 var targetPath = field.NewPath("spec", "targetRef", "name")

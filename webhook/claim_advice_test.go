@@ -31,6 +31,27 @@ func TestConflictAdvice(t *testing.T) {
 		require.NoError(t, err)
 		assert.Contains(t, strings.Join(warnings, "\n"), "point spec.targetRef at the Rollout")
 	})
+	const afterKEDA = ", set claimPolicy: Wait, and make sure that restoreToOriginalReplicaCount is off a deploy earlier;"
+	for name, tc := range map[string]struct {
+		manager binding.ManagerError
+		want    string
+	}{
+		"an HPA":         {binding.ManagerError{Resource: "hpa"}, "that autoscaler, set claimPolicy: Wait;"},
+		"a ScaledObject": {binding.ManagerError{Kind: "ScaledObject", Resource: "scaledobjects.keda.sh"}, "that autoscaler" + afterKEDA},
+		"KEDA's HPA":     {binding.ManagerError{Resource: "hpa", CreatedBy: `ScaledObject "web"`}, `ScaledObject "web"` + afterKEDA},
+	} {
+		t.Run("changes only manifests to replace "+name, func(t *testing.T) {
+			objects := store(t, profile(), builders.Deployment("ns", "web", 2))
+			v := validator(t, objects, objects)
+			tc.manager.Target = "web"
+			v.Managers = onlyManager{&tc.manager}
+
+			_, rejection := v.ValidateCreate(request(t), builders.MakeAutoScaler("ns", "web").Obj())
+
+			require.ErrorContains(t, rejection, `scales Deployment "web"; if this change removes `+tc.want)
+			assert.NotRegexp(t, "delete|kubectl", rejection.Error())
+		})
+	}
 	for name, tc := range map[string]struct {
 		resource, createdBy, want string
 	}{

@@ -55,7 +55,7 @@ func contenders() map[string]contender {
 	return map[string]contender{
 		"a holder": {
 			[]client.Object{stored("first", 60), bindingOf("first")},
-			`AutoScaler "first" already scales Deployment "web"; delete it first (kubectl -n ns delete autoscaler first)`, `AutoScaler "first" already scales Deployment "web"; this AutoScaler waits`,
+			`AutoScaler "first" already scales Deployment "web"; if this change removes that autoscaler, set claimPolicy: Wait; to compare the two, set dryRun: true`, `AutoScaler "first" already scales Deployment "web"; this AutoScaler waits`,
 		},
 		"one that is first in line for a free binding": {
 			[]client.Object{stored("second", 50), stored("first", 60), freeBinding("gone")},
@@ -75,7 +75,7 @@ func contenders() map[string]contender {
 		},
 		"an HPA": {
 			[]client.Object{builders.HPA("ns", "old", "web")},
-			`HorizontalPodAutoscaler "old" already scales Deployment "web"; delete it first (kubectl -n ns delete hpa old), or set dryRun to compare both, or set claimPolicy: Wait to take over when it is gone`,
+			`HorizontalPodAutoscaler "old" already scales Deployment "web"; if this change removes that autoscaler, set claimPolicy: Wait; to compare the two, set dryRun: true`,
 			`HorizontalPodAutoscaler "old" already scales Deployment "web"; this AutoScaler waits`,
 		},
 	}
@@ -224,7 +224,7 @@ func TestADeploymentHasABoundedNumberOfAutoScalers(t *testing.T) {
 	one := builders.MakeAutoScaler("ns", "new").UID("new").DryRun()
 
 	_, err := v.ValidateCreate(request(t), one.Obj())
-	assert.ErrorContains(t, err, `Deployment "web" already has 10 AutoScalers, the maximum; delete one of them first (kubectl -n ns get autoscalers)`)
+	assert.ErrorContains(t, err, `Deployment "web" already has 10 AutoScalers, the maximum; remove one from your manifests a deploy earlier (kubectl -n ns get autoscalers lists them)`)
 	_, err = v.ValidateUpdate(request(t), one.Target("api").Obj(), one.Target("web").Obj())
 	assert.ErrorContains(t, err, "the maximum")
 

@@ -121,12 +121,20 @@ holder whose name is the key. */ -}}
 (object.metadata.?labels[?"app.kubernetes.io/managed-by"].orValue("") == "Helm" ? "If this release uses a --post-renderer, repeat the upgrade with it. " : "")
 {{- end -}}
 
+{{- /* The command that sets the holder's dryRun to this JSON value. Flux would revert a patch under kubectl's own name. */ -}}
+{{- define "autoscale-operator.guard.dryRunCommand" -}}
+"kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com " + variables.holder +
+" --field-manager=autoscaler-cli --type=merge -p '{\"spec\":{\"dryRun\":{{ . }}}}'"
+{{- end -}}
+
 {{- /* How to make way for another replica manager. A pause would leave an idle workload at 0, where an HPA
-does not scale it. Flux tries all objects of a commit before it applies any, so one commit cannot do both. */ -}}
+does not scale it. Flux tries all objects of a commit before it applies any, so one commit cannot do both.
+The undo removes the field, because a false would conflict with a later server-side apply. */ -}}
 {{- define "autoscale-operator.guard.howToHandOver" -}}
 {{ include "autoscale-operator.guard.postRendererHint" . }} +
-"To hand the workload over, make the AutoScaler a dry run first, which takes two commits with Flux: kubectl -n " + request.namespace +
-" patch autoscalers.autoscale.example.com " + variables.holder + " --field-manager=autoscaler-cli --type=merge -p '{\"spec\":{\"dryRun\":true}}'"
+"To hand the workload over, first deploy the AutoScaler with dryRun: true. Nothing scales the workload between the two deploys. " +
+"Only in an emergency, run: " + {{ include "autoscale-operator.guard.dryRunCommand" "true" }} +
+" (this can outlast later deploys). To undo it, run: " + {{ include "autoscale-operator.guard.dryRunCommand" "null" }}
 {{- end -}}
 
 {{- /* A policy and its binding. The arguments are the name of the template with its spec, that template's values, and
@@ -207,14 +215,15 @@ spec:
       "AutoScaler " + variables.holder + " took over " + variables.workload +
       " from this " + {{ toJson .kind }} + ", and stops scaling it now. " +
       {{- if eq .entry "hpa" }}
-      "Delete one of the two. " +
+      "Keep only one of the two in your manifests. " +
       {{- else if eq .entry "rollouts.argoproj.io" }}
       "Point its spec.targetRef at the Rollout. " +
       {{- else }}
-      "Delete the AutoScaler, or see its status for how to keep it. " +
+      "Remove the AutoScaler from your manifests, or see its status for how to keep it. " +
       {{- end }}
       {{ include "autoscale-operator.guard.postRendererHint" . }} +
-      "If the operator is down, nothing scales the workload until you run: " + {{ include "autoscale-operator.guard.openCommand" . }}
+      "If this is applied while the operator is down, nothing scales the workload until you run: " +
+      {{ include "autoscale-operator.guard.openCommand" . }} + " (the operator recreates them)"
 ---
 {{ include "autoscale-operator.guard.binding" (dict "name" $name "mode" "Warn" "root" .root) }}
 {{- end }}

@@ -37,9 +37,10 @@ matchConditions:
     ({{ .lowers }} && {{ .new }} != 0{{ if .canMutate }} || !({{ .changes }}) && {{ .sentCount }}{{ end }}) && {{ .hasHPA }}
 variables:
 {{ include "autoscale-operator.guard.optedIn" . }}
+# The HPA in the ScaleGuard's entry may not exist, because KEDA deletes it for a pause.
 - name: whoScales
   expression: >-
-    "HPA " + params.spec.held.split("/" + {{ .key }} + "@hpa:", 2)[1].split("/", 2)[0] + " scales " + {{ .workload }}
+    "An HPA or a ScaledObject scales " + {{ .workload }}
 validations:
 - expression: "!variables.optedIn"
   messageExpression: >-
@@ -47,7 +48,8 @@ validations:
     variables.whoScales + ", and this update lowers its count from " + string({{ .old }}) + ". " + {{ .leaveOutSafely }} +
     "To restore the count, run: " + {{ .scaleCommand }} + string({{ .old }}) :
     {{ .leaveOut }} + variables.whoScales + ": the replica count stays at " + string({{ .old }}) +
-    ", and the rest was applied. If this deploy removes the HPA, deploy again."
+    ", and the rest was applied. If that autoscaler is paused or this deploy removes it, run this after the deploy, with your count: " +
+    {{ .scaleCommand }} + string({{ .old }})
 {{- end -}}
 
 {{- /* Warns of a second HPA. A rejection would make a Helm upgrade that renames an HPA fail halfway. */ -}}

@@ -190,7 +190,7 @@ variables:
 - name: command
   expression: >-
     {{ .old }} == 0 ? "To wake it by hand, run: " + {{ .scaleCommand }} + "1" :
-    !({{ .changes }}) && {{ .newRecord }} == "" && {{ .zeroIsNoStop }} ? "If you meant to stop it, run: " + {{ .scaleCommand }} + "0" :
+    !({{ .changes }}) && {{ .newRecord }} == "" && {{ .zeroIsNoStop }} ? "If you meant to stop it until someone scales it up again, run: " + {{ .scaleCommand }} + "0" :
     {{ include "autoscale-operator.guard.howToScale" . }} + string({{ .old }})
 validations:
 - expression: "false"
@@ -200,7 +200,7 @@ validations:
     "AutoScaler " + variables.holder + " holds the replica count of " + {{ .workload }} + variables.outcome + ". " +
     ({{ .changes }} ? {{ .leaveOutSafely }} : {{ .leaveOut }}) + variables.command :
     "The AutoScaler of " + {{ .workload }} + " is paused: the replica count stays at " + string({{ .old }}) +
-    ", and the rest was applied. To change it, run this with your count: " + {{ .scaleCommand }} + string({{ .old }})
+    ", and the rest was applied. " + {{ .leaveOut }} + "To change the count until the pause ends, run this with yours: " + {{ .scaleCommand }} + string({{ .old }})
 {{- end -}}
 
 {{- /* Warns of an update that stops a held workload, or changes a count whose AutoScaler is paused or waiting.
@@ -217,7 +217,8 @@ variables:
 {{ include "autoscale-operator.guard.holder" .key }}
 - name: howToUndo
   expression: >-
-    "If that is a mistake, run: " + {{ .scaleCommand }} + string({{ .old }})
+    "If that is a mistake, leave {{ rest .path | join "." }} out of what you apply, as docs/tasks/remove-replicas.md describes. " +
+    "To restore the count after the update, run: " + {{ .scaleCommand }} + string({{ .old }})
 validations:
 - expression: "false"
   messageExpression: >-
@@ -227,7 +228,7 @@ validations:
     {{- if not .preserves }}
     {{ .zeroIsNoStop }} ?
     "This update removes the pods of " + {{ .workload }} + ", but AutoScaler " + variables.holder + " starts new ones if there is work. " +
-    "To keep it at 0 for now, run: kubectl autoscaler pause " + variables.holder + " -n " + request.namespace + " --for 2h --replicas 0" :
+    {{ .leaveOutSafely }} + "To keep it at 0 for now, run: kubectl autoscaler pause " + variables.holder + " -n " + request.namespace + " --for 2h --replicas 0" :
     {{- end }}
     "This update stops " + {{ .workload }} + ", and AutoScaler " + variables.holder + " does not start it again. " + variables.howToUndo
 {{- end -}}

@@ -145,7 +145,7 @@ spec:
       " replaces. That AutoScaler stops scaling the Deployment; point its spec.targetRef at the Rollout if you have not yet. " +
       "The Rollout needs the Deployment's current count; see docs/tasks/workloads.md#move-a-deployment-to-a-rollout"
       {{- else }}
-      " targets. " +
+      " targets. To keep the AutoScaler, remove this " + {{ toJson .kind }} + " from what you apply. " +
       {{- include "autoscale-operator.guard.howToHandOver" . | nindent 6 }}
       {{- end }}
 ---
@@ -186,8 +186,8 @@ spec:
     reason: Forbidden
     messageExpression: >-
       "only the operator writes a " + request.kind.kind + ": it is derived from the AutoScalers of the namespace. " +
-      "To set the count of a workload by hand, pause its AutoScaler. To free the workload, delete the AutoScaler. " +
-      "To find it, run: kubectl -n " + request.namespace + " get scalebindings"
+      "Leave it out of what you apply. To free a workload, remove its AutoScaler from your manifests. " +
+      "To set a count by hand, see docs/manual-takeover.md. To find the AutoScaler, run: kubectl -n " + request.namespace + " get scalebindings"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -1,5 +1,5 @@
 # given: deployment, profile, holder
-# expect: spec.targetRef.name: Forbidden: AutoScaler "holder" already scales Deployment "web"; delete it first (kubectl -n production delete autoscaler holder), or set dryRun to compare both, or set claimPolicy: Wait to take over when it is gone
+# expect: spec.targetRef.name: Forbidden: AutoScaler "holder" already scales Deployment "web"; if this change removes that autoscaler, set claimPolicy: Wait; to compare the two, set dryRun: true
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

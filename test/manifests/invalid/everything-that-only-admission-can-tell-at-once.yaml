@@ -2,7 +2,7 @@
 # given: deployment, hpa
 # expect: spec.maxReplicas: Invalid value: 5000: the platform allows at most 1000 replicas; ask its administrator to raise limits.maxReplicas in the operator's configuration
 # expect: spec.schedules[0].start: Invalid value: "61 * * * *": end of range (61) above maximum (59): 61
-# expect: spec.targetRef.name: Forbidden: HorizontalPodAutoscaler "web" already scales Deployment "web"; delete it first (kubectl -n production delete hpa web), or set dryRun to compare both, or set claimPolicy: Wait to take over when it is gone
+# expect: spec.targetRef.name: Forbidden: HorizontalPodAutoscaler "web" already scales Deployment "web"; if this change removes that autoscaler, set claimPolicy: Wait; to compare the two, set dryRun: true
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

@@ -211,7 +211,7 @@ func newHPAInOneCommit(s *service) {
 	s.begin(scaling, autoscaled())
 	before, next := s.current, release{hpa: true}.withNewImage()
 
-	require.ErrorContains(s, s.tryDeploy(next), "two commits")
+	require.ErrorContains(s, s.tryDeploy(next), "first deploy the AutoScaler with dryRun: true")
 
 	s.assertSteady(demanded)
 	assert.Equal(s, before.image(), s.deployment().Spec.Template.Spec.Containers[0].Image, "Flux applies nothing")

@@ -12,7 +12,7 @@ import (
 	"example.com/platform/autoscale-operator/test/env/deploy"
 )
 
-const warningOfHPA = warningAtDeploy + `.*HPA order-service scales`
+const warningOfHPA = warningAtDeploy + `.*An HPA or a ScaledObject scales`
 
 // testHPACounts follows docs/concepts/guard.md with the real HPA controller.
 func testHPACounts(bed *testbed) {

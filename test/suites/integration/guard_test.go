@@ -250,7 +250,7 @@ func TestOnlyTheOperatorWritesItsOwnKinds(t *testing.T) {
 				t.Helper()
 				require.True(t, apierrors.IsForbidden(err), "%v", err)
 				require.ErrorContains(t, err, "only the operator writes a "+kind)
-				require.ErrorContains(t, err, "pause its AutoScaler. To free the workload, delete the AutoScaler")
+				require.ErrorContains(t, err, "Leave it out of what you apply. To free a workload, remove its AutoScaler")
 				_, command, _ := strings.Cut(err.Error(), "run: kubectl ")
 				require.NotEmpty(t, command)
 				h.mustKubectl(strings.Fields(command)...)
