@@ -4,11 +4,12 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strconv"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/validation"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"example.com/platform/autoscale-operator/internal/keda"
 )
 
 // pausedHPAField has the result of pausedHPAName in a cached ScaledObject.
@@ -60,18 +61,11 @@ func (m *Managers) NamespacesWithPauses() (namespaces []string) {
 	return slices.Compact(namespaces)
 }
 
-// pausedHPAName is empty unless a ScaledObject is paused and its HPA has a valid name. Like KEDA, it treats
-// a value that is not a boolean as true.
+// pausedHPAName is empty unless a ScaledObject is paused and its HPA has a valid name.
 func pausedHPAName(scaledObject *unstructured.Unstructured) string {
-	annotations := scaledObject.GetAnnotations()
-	_, isPaused := annotations["autoscaling.keda.sh/paused-replicas"]
-	if text, found := annotations["autoscaling.keda.sh/paused"]; found && !isPaused {
-		value, err := strconv.ParseBool(text)
-		isPaused = value || err != nil
-	}
 	name, _, _ := unstructured.NestedString(scaledObject.Object, "spec", "advanced", "horizontalPodAutoscalerConfig", "name")
 	name = cmp.Or(name, "keda-hpa-"+scaledObject.GetName())
-	if !isPaused || len(validation.IsDNS1123Subdomain(name)) > 0 {
+	if !keda.IsPaused(scaledObject.GetAnnotations()) || len(validation.IsDNS1123Subdomain(name)) > 0 {
 		return ""
 	}
 	return name

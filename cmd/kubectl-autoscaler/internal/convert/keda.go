@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
@@ -13,6 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/internal/keda"
 )
 
 // scaledObject has the fields of keda.sh/v1alpha1 as of KEDA 2.21.
@@ -54,14 +54,7 @@ const (
 	kedaCooldownSeconds = 300
 )
 
-const (
-	pausedAnnotation         = "autoscaling.keda.sh/paused"
-	pausedReplicasAnnotation = "autoscaling.keda.sh/paused-replicas"
-	pausedScaleInAnnotation  = "autoscaling.keda.sh/paused-scale-in"
-	pausedScaleOutAnnotation = "autoscaling.keda.sh/paused-scale-out"
-
-	forceActivationAnnotation = "autoscaling.keda.sh/force-activation"
-)
+const forceActivationAnnotation = "autoscaling.keda.sh/force-activation"
 
 // fromScaledObject starts over without scaling to zero if it turns out that KEDA never does, or that the draft cannot.
 func (d *Draft) fromScaledObject() error {
@@ -81,7 +74,7 @@ func (d *Draft) translateScaledObject(allowZero bool) error {
 		return err
 	}
 	s := &object.Spec
-	d.setMetadata(&object.ObjectMeta, pausedAnnotation, pausedReplicasAnnotation, pausedScaleInAnnotation, pausedScaleOutAnnotation)
+	d.setMetadata(&object.ObjectMeta, keda.Paused, keda.PausedReplicas, keda.PausedScaleIn, keda.PausedScaleOut)
 	ref := s.ScaleTargetRef
 	target := autoscalingv2.CrossVersionObjectReference{APIVersion: cmp.Or(ref.APIVersion, "apps/v1"), Kind: cmp.Or(ref.Kind, "Deployment"), Name: ref.Name}
 	if err := d.setTarget(target); err != nil {
@@ -99,7 +92,7 @@ func (d *Draft) translateScaledObject(allowZero bool) error {
 	switch {
 	case !allowZero || !s.wantsZero():
 		d.noteUnusedZeroSettings(s)
-	case isAnnotationOn(object.Annotations, forceActivationAnnotation):
+	case keda.IsOn(object.Annotations, forceActivationAnnotation):
 		return cannotWakeError("the annotation " + forceActivationAnnotation + " keeps it active")
 	default:
 		d.setKEDAZero(s)
@@ -148,37 +141,30 @@ func (d *Draft) noteKEDASettings(s *scaledObjectSpec) {
 	}
 }
 
-// isAnnotationOn follows KEDA, which treats anything but a false value as true.
-func isAnnotationOn(annotations map[string]string, key string) bool {
-	text, found := annotations[key]
-	value, err := strconv.ParseBool(text)
-	return found && (value || err != nil)
-}
-
 func (d *Draft) setPauses(annotations map[string]string) {
 	s := &d.AutoScaler.Spec
-	if replicas, pinned := annotations[pausedReplicasAnnotation]; pinned {
-		s.Paused, s.PauseReason = true, "the ScaledObject had "+pausedReplicasAnnotation
+	if replicas, pinned := annotations[keda.PausedReplicas]; pinned {
+		s.Paused, s.PauseReason = true, "the ScaledObject had "+keda.PausedReplicas
 		d.note(NeedsReview, "The ScaledObject is paused at %s replicas (paused-replicas), so the draft has paused: true. That leaves the count as it is, but does not enforce it. Remove paused to resume scaling.", replicas)
 		if replicas == "0" && !d.scalesToZero() {
 			d.note(NeedsReview, "When its pause ends, KEDA raises a workload from 0 to its minimum. An AutoScaler leaves it stopped, so scale it to 1 when you resume.")
 		}
-	} else if isAnnotationOn(annotations, pausedAnnotation) {
-		s.Paused, s.PauseReason = true, "the ScaledObject had "+pausedAnnotation
+	} else if keda.IsOn(annotations, keda.Paused) {
+		s.Paused, s.PauseReason = true, "the ScaledObject had "+keda.Paused
 		d.note(Remark, "The ScaledObject is paused, so the draft has paused: true. Remove it to resume scaling.")
 	}
 	b := cmp.Or(s.Behavior, &v1alpha1.Behavior{})
 	disable := func(annotation, direction string, rules **v1alpha1.ScalingRules) {
-		if isAnnotationOn(annotations, annotation) {
+		if keda.IsOn(annotations, annotation) {
 			s.Behavior, *rules = b, cmp.Or(*rules, &v1alpha1.ScalingRules{})
 			previous := cmp.Or((*rules).SelectPolicy, v1alpha1.SelectMax)
 			(*rules).SelectPolicy = v1alpha1.SelectDisabled
 			d.note(Remark, "%s has become behavior.%s.selectPolicy: Disabled. Set it to %s to end the pause.", annotation, direction, previous)
 		}
 	}
-	disable(pausedScaleInAnnotation, "scaleDown", &b.ScaleDown)
-	disable(pausedScaleOutAnnotation, "scaleUp", &b.ScaleUp)
-	if d.scalesToZero() && isAnnotationOn(annotations, pausedScaleOutAnnotation) {
-		d.note(NeedsReview, "Unlike %s, selectPolicy: Disabled still wakes an idle workload. To keep it at 0, set paused: true.", pausedScaleOutAnnotation)
+	disable(keda.PausedScaleIn, "scaleDown", &b.ScaleDown)
+	disable(keda.PausedScaleOut, "scaleUp", &b.ScaleUp)
+	if d.scalesToZero() && keda.IsOn(annotations, keda.PausedScaleOut) {
+		d.note(NeedsReview, "Unlike %s, selectPolicy: Disabled still wakes an idle workload. To keep it at 0, set paused: true.", keda.PausedScaleOut)
 	}
 }

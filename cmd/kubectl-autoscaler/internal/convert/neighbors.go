@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input"
+	"example.com/platform/autoscale-operator/internal/keda"
 )
 
 // Canary is the kind of Flagger's objects.
@@ -64,7 +65,7 @@ func forPrimary(source input.Object, canary *unstructured.Unstructured) input.Ob
 		}
 	}
 	if source.GetKind() == input.KindScaledObject {
-		unstructured.RemoveNestedField(source.Object, "metadata", "annotations", pausedReplicasAnnotation) // Flagger's own pause
+		unstructured.RemoveNestedField(source.Object, "metadata", "annotations", keda.PausedReplicas) // Flagger's own pause
 		queries, _, _ := unstructured.NestedStringMap(canary.Object, "spec", "autoscalerRef", "primaryScalerQueries")
 		triggers, _ := spec["triggers"].([]any)
 		for _, item := range triggers {
