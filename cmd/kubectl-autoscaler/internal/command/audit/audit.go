@@ -35,7 +35,8 @@ workload that an AutoScaler or another replica manager targets.
 Findings say why an owner does not work. They do not change the state. Except for the first,
 they are the checks of validate. What could not be checked is named after the summary.
 
-  failing          an HPA or a ScaledObject has a failing condition or metric
+  failing          an HPA or a ScaledObject has a failing condition or metric, or an AutoScaler
+                   has lacked a metric for five minutes
   sets-replicas    the last applied manifest of an autoscaled workload sets the count
   two-owners       two autoscalers scale one workload, or two HPAs select the same pods
   wrong-target     the reference has the wrong kind or group, or a Rollout replaces the workload
@@ -43,6 +44,8 @@ they are the checks of validate. What could not be checked is named after the su
   missing-request  a target is a percentage of a request that a container lacks
   vpa-conflict     a VerticalPodAutoscaler changes that request
   blocks-drains    a PodDisruptionBudget allows no eviction at the minimum
+
+The exit status is 2 if the audit is incomplete, 1 if --fail-on matches, and otherwise 0.
 
 Write times come from the managedFields that own the count. The API server records no
 time for writes to the scale subresource (an HPA, kubectl scale). A reverted write is shown
@@ -57,18 +60,22 @@ const example = `  # This namespace
   # In a pipeline: fail if a workload has several owners, or none
   kubectl autoscaler audit -n production -l team=shop --fail-on contested,unowned
 
-  # Fail if an HPA or a ScaledObject does not work
-  kubectl autoscaler audit -A --fail-on failing,missing-target`
+  # Fail if any autoscaler is contested or does not work
+  kubectl autoscaler audit -A --fail-on contested,failing,missing-target
+
+  # With only the role view, in a cluster that has KEDA or Datadog
+  kubectl autoscaler audit --skip-forbidden --fail-on contested,failing`
 
 type options struct {
-	kube      kube.Flags
-	selector  input.Selector
-	output    string
-	failOn    []string
-	noHeaders bool
-	config    string
-	streams   cli.Streams
-	now       func() time.Time
+	kube          kube.Flags
+	selector      input.Selector
+	output        string
+	failOn        []string
+	skipForbidden bool
+	noHeaders     bool
+	config        string
+	streams       cli.Streams
+	now           func() time.Time
 }
 
 // Command returns the audit command.
@@ -89,6 +96,7 @@ func Command(streams cli.Streams) *cobra.Command {
 	flags.StringVar(&o.config, "config", "", "Helm values of the operator's chart, or its configuration file, for the enabled kinds and the replica managers. Defaults to Deployments and the built-in managers.")
 	flags.BoolVar(&o.noHeaders, "no-headers", false, "Do not print column headers.")
 	flags.StringSliceVar(&o.failOn, "fail-on", nil, "States and findings that cause exit status 1: "+strings.Join(failOnValues(), ", ")+".")
+	flags.BoolVar(&o.skipForbidden, "skip-forbidden", false, "Report other projects' replica managers that you may not list, such as ScaledObjects, as not checked instead of failing. Has no effect with --fail-on unowned.")
 	_ = c.RegisterFlagCompletionFunc("fail-on", completeFailOn) // fails only for an unknown flag
 	_ = c.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(outputs(), cobra.ShellCompDirectiveNoFileComp))
 	return c
@@ -151,7 +159,8 @@ func (o *options) run(ctx context.Context) error {
 	if err := format(o.streams.Out, r, o.now(), !o.noHeaders); err != nil {
 		return err
 	}
-	return o.summarize(c, r, partial)
+	o.summarize(c, r)
+	return o.exitError(c, r, partial)
 }
 
 func (o *options) collector() (*collector, error) {
@@ -167,15 +176,14 @@ func (o *options) collector() (*collector, error) {
 	if err != nil {
 		return nil, err
 	}
-	managers, err := binding.NewManagers(binding.ManagersOptions{Live: c, Registered: config.Managers})
+	managers, err := binding.NewManagers(binding.ManagersOptions{Registered: config.Managers})
 	if err != nil {
 		return nil, err
 	}
-	return &collector{client: c, managers: managers, kinds: config.Kinds(), now: o.now()}, nil
+	return &collector{client: c, managers: managers, registered: config.Managers, kinds: config.Kinds(), now: o.now()}, nil
 }
 
-// summarize prints the summary and returns the error that sets the exit code. An incomplete audit fails.
-func (o *options) summarize(c *collector, r report, partial error) error {
+func (o *options) summarize(c *collector, r report) {
 	fmt.Fprintln(o.streams.Err, summary(r.entries, cli.NewColor(o.streams.Err)))
 	writeFindings(o.streams.Err, r)
 	r.coverage.write(o.streams.Err)
@@ -187,11 +195,4 @@ func (o *options) summarize(c *collector, r report, partial error) error {
 	for _, err := range c.skipped {
 		fmt.Fprintln(o.streams.Err, "warning: some workloads of other autoscalers are left out:", cli.Escape(err.Error()))
 	}
-	if partial != nil {
-		return fmt.Errorf("the audit is incomplete: %w", partial)
-	}
-	if slices.ContainsFunc(o.failOn, r.has) {
-		return cli.ErrFound
-	}
-	return nil
 }

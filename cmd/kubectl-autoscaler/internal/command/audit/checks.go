@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -31,35 +31,45 @@ func (c *collector) addManager(obj client.Object, kind schema.GroupVersionKind, 
 	c.live.Managers = append(c.live.Managers, lint.Manager{Document: newDocument[objectFields](obj, kind), Target: target})
 }
 
-// runChecks adds the linter's findings to the facts of their workloads. It returns a report without entries.
-func (c *collector) runChecks(ctx context.Context, known map[targetID]facts) (r report) {
+// runChecks adds the linter's findings to the facts of their workloads. It returns those that have no workload.
+func (c *collector) runChecks(ctx context.Context, known map[targetID]facts) []Orphan {
 	selected := c.selectedManagers(known)
 	if len(selected) == 0 {
-		return r
+		return nil
 	}
-	skipped := c.listNeighbors(ctx, &r.coverage)
-	c.listProfiles(ctx, known, &r.coverage)
+	skipped := c.listNeighbors(ctx)
+	c.listProfiles(ctx, known)
 	linter := lint.ForCluster(&c.live)
+	var orphans []Orphan
 	for _, fault := range linter.Run() {
 		id, isSelected := selected[fault.Autoscaler]
-		switch f := known[id]; {
-		case !isSelected || slices.Contains(skipped, fault.Check):
+		if !isSelected {
+			continue
+		}
+		f := known[id]
+		if slices.Contains(fault.Resources, string(corev1.ResourceCPU)) {
+			f.lacksCPURequest = true
+		}
+		switch {
+		case slices.Contains(skipped, fault.Check):
+		case fault.Check == "":
+			c.coverage.addGap(fmt.Sprintf("in namespace %s, %s", id.namespace, fault.Clause()))
 		case f.target != nil:
 			f.faults = append(f.faults, fault)
-			known[id] = f
 		case fault.Check == lint.MissingTarget || fault.Check == lint.WrongTarget:
-			r.orphans = append(r.orphans, newOrphan(id, fault))
+			orphans = append(orphans, newOrphan(id, fault))
 		}
+		known[id] = f
 	}
-	slices.SortFunc(r.orphans, compareOrphans)
+	slices.SortFunc(orphans, compareOrphans)
 	for _, id := range selected {
 		if f := known[id]; f.target != nil && f.target.applied.count != "" {
 			f.isCountHarmless, f.isCountAccepted = linter.JudgeCount(f.target.document, f.target.applied.count)
 			known[id] = f
 		}
 	}
-	c.countAutoscalers(&r.coverage, slices.Concat(linter.Coverage()), selected, known)
-	return r
+	c.countAutoscalers(slices.Concat(linter.Coverage()), selected, known)
+	return orphans
 }
 
 // selectedManagers returns the targets of the managers to report on. Without a workload, a manager's own labels count.
@@ -78,27 +88,24 @@ func (c *collector) selectedManagers(known map[targetID]facts) map[*manifest.Doc
 }
 
 // listNeighbors returns the checks that lack their objects.
-func (c *collector) listNeighbors(ctx context.Context, coverage *Coverage) (skipped []lint.Check) {
+func (c *collector) listNeighbors(ctx context.Context) (skipped []lint.Check) {
 	for _, kind := range neighborKinds {
-		newList := func() client.ObjectList {
-			list := &unstructured.UnstructuredList{}
-			list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
-			return list
-		}
-		found, err := kube.List(ctx, c.client, newList, func(obj client.Object) *manifest.Document {
+		found, err := kube.List(ctx, c.client, unstructuredList(kind.GroupVersionKind), func(obj client.Object) *manifest.Document {
 			return newDocument[objectFields](obj, kind.GroupVersionKind)
 		}, client.InNamespace(c.namespace))
 		c.live.Others = append(c.live.Others, found...)
+		c.noteOtherVersion(kind.GroupVersionKind, err)
+		c.noteFailure(listError(kind.Kind+"s", err), string(kind.check))
 		if reason := whyUnread(kind.Kind+"s", err); reason != "" {
 			skipped = append(skipped, kind.check)
-			coverage.addGap(fmt.Sprintf("%s, because %s", kind.check, reason))
+			c.coverage.addGap(fmt.Sprintf("%s, because %s", kind.check, reason))
 		}
 	}
 	return skipped
 }
 
 // listProfiles reads the MetricProfiles, which say whether a metric is relative to a request.
-func (c *collector) listProfiles(ctx context.Context, known map[targetID]facts, coverage *Coverage) {
+func (c *collector) listProfiles(ctx context.Context, known map[targetID]facts) {
 	usesProfile := func(a *v1alpha1.AutoScaler) bool {
 		return slices.ContainsFunc(a.Spec.Metrics, func(m v1alpha1.MetricSpec) bool { return m.MetricProfileRef != "" })
 	}
@@ -110,8 +117,10 @@ func (c *collector) listProfiles(ctx context.Context, known map[targetID]facts, 
 		return
 	}
 	var profiles v1alpha1.MetricProfileList
-	if reason := whyUnread("MetricProfiles", c.client.List(ctx, &profiles)); reason != "" {
-		coverage.addGap(fmt.Sprintf("%s and %s for metrics with a profile, because %s", lint.MissingRequest, lint.VPAConflict, reason))
+	err := c.client.List(ctx, &profiles)
+	c.noteFailure(listError("MetricProfiles", err), string(lint.MissingRequest), string(lint.VPAConflict))
+	if reason := whyUnread("MetricProfiles", err); reason != "" {
+		c.coverage.addGap(fmt.Sprintf("%s and %s for metrics with a profile, because %s", lint.MissingRequest, lint.VPAConflict, reason))
 	}
 	c.live.Profiles = map[string]*v1alpha1.MetricProfile{}
 	for i := range profiles.Items {

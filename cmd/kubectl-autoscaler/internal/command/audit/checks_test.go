@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/yaml"
 
@@ -34,8 +35,8 @@ func withMetadata(object, fields string) string {
 	return strings.Replace(object, "name: web", fields, 1)
 }
 
-// audited returns the report on a cluster with these objects.
-func audited(t *testing.T, selector string, objects ...string) report {
+// fakeCluster returns a builder of a cluster with these objects.
+func fakeCluster(t *testing.T, objects ...string) *fake.ClientBuilder {
 	t.Helper()
 	scheme := runtime.NewScheme()
 	require.NoError(t, clientgoscheme.AddToScheme(scheme))
@@ -46,12 +47,23 @@ func audited(t *testing.T, selector string, objects ...string) report {
 		require.NoError(t, yaml.Unmarshal([]byte(text), u))
 		builder.WithObjects(u)
 	}
-	live := builder.Build()
-	managers, err := binding.NewManagers(binding.ManagersOptions{Live: live, Registered: binding.DefaultManagers()})
+	return builder
+}
+
+func collectorOf(t *testing.T, live client.Client) *collector {
+	t.Helper()
+	registered := binding.DefaultManagers()
+	managers, err := binding.NewManagers(binding.ManagersOptions{Registered: registered})
 	require.NoError(t, err)
+	return &collector{client: live, managers: managers, registered: registered, now: noon}
+}
+
+// audited returns the report on a cluster with these objects.
+func audited(t *testing.T, selector string, objects ...string) report {
+	t.Helper()
 	parsed, err := labels.Parse(selector)
 	require.NoError(t, err)
-	r, partial, err := (&collector{client: live, managers: managers, now: noon}).collect(t.Context(), "", parsed)
+	r, partial, err := collectorOf(t, fakeCluster(t, objects...).Build()).collect(t.Context(), "", parsed)
 	require.NoError(t, err)
 	require.NoError(t, partial)
 	return r
@@ -93,6 +105,9 @@ func TestChecks(t *testing.T) {
 		"another kind":                {objects: []string{web, strings.Replace(hpa, "Deployment", "StatefulSet", 1)}, checks: "wrong-target missing-target", shows: "kind: Deployment"},
 		"a Rollout's lost template":   {objects: []string{rollout}, checks: "missing-target", shows: "does not exist; correct the reference\n"},
 		"an unknown autoscaler":       {objects: []string{web, datadog, budget}, shows: "not checked: 1 autoscaler of the kind DatadogPodAutoscaler"},
+		"an unreadable target":        {objects: []string{web, strings.Replace(datadog, "kind: Deployment, ", "", 1)}, shows: "not checked: DatadogPodAutoscaler/web in namespace shop, because its target cannot be read"},
+		"no pod template":             {objects: []string{liveObject("apps/v1", "Deployment", ""), hpa}, shows: "not checked: missing-request and blocks-drains for 1 workload without a pod template"},
+		"a target with a longer name": {objects: []string{withMetadata(web, "name: web-2"), hpa}, checks: "missing-target"},
 		"no request":                  {objects: []string{unrequested, ours}, checks: "missing-request"},
 		"a default request":           {objects: []string{unrequested, hpa, liveObject("v1", "LimitRange", "limits: [{type: Container, default: {cpu: 1}}]")}},
 		"an injected request":         {objects: []string{unrequested, measuring}},

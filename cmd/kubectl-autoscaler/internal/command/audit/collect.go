@@ -9,7 +9,6 @@ import (
 	"slices"
 	"time"
 
-	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -29,13 +28,11 @@ import (
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/lint"
 )
 
-type managerLister interface {
-	EachLiveObject(ctx context.Context, namespace string, f func(*binding.ManagerError, client.Object)) error
-}
-
 type collector struct {
 	client   client.Client
-	managers managerLister
+	managers *binding.Managers
+	// registered are the kinds of replica managers besides HPAs.
+	registered []binding.ManagerConfig
 	// kinds are listed in full. Of any other kind, only the objects that something targets are audited.
 	kinds workload.Kinds
 	now   time.Time
@@ -44,12 +41,16 @@ type collector struct {
 	namespace string
 	selector  labels.Selector
 	// live has the objects for the checks.
-	live lint.Cluster
-	kept keptCounts
+	live     lint.Cluster
+	kept     keptCounts
+	coverage Coverage
+	// forbidden are the resources of the registered kinds that the user may not list.
+	forbidden []string
+	failed    []failedList
 	// crdsMissing is true if the operator's CRDs are not installed.
 	crdsMissing bool
 	// skipped has an error for each unreadable kind that only other replica managers target. Those are outside the
-	// operator's scope, so the audit is complete without them.
+	// operator's scope, so the audit is complete without them, unless they are also in failed.
 	skipped []error
 	// policies are read when they are first needed. Tenants may not list them, so the audit is complete despite policiesErr.
 	policies    *guard.Policies
@@ -88,30 +89,38 @@ func (c *collector) collect(ctx context.Context, namespace string, selector labe
 		known[t.targetID] = f
 		c.live.Workloads = append(c.live.Workloads, t.document)
 	}
-	r = c.runChecks(ctx, known)
+	r.orphans = c.runChecks(ctx, known)
+	r.entries = c.entries(ctx, known, ownersErr != nil || len(c.forbidden) > 0)
+	if ownersErr != nil {
+		c.coverage.addGap("the autoscalers of the kinds that cannot be listed")
+	}
+	r.coverage = c.coverage
+	return r, errors.Join(ownersErr, othersErr), nil
+}
+
+// entries returns an entry for each selected workload, the most urgent first.
+func (c *collector) entries(ctx context.Context, known map[targetID]facts, mayLackOwners bool) []Entry {
+	var entries []Entry
 	for _, f := range known {
-		if f.target == nil || !selector.Matches(f.target.labels) {
+		if f.target == nil || !c.selector.Matches(f.target.labels) {
 			continue
 		}
 		f.hpaCount = c.hpaCount(ctx, &f)
-		f.mayBeGuarded = f.binding != nil || bindingsUnknown || c.kept.mayList(f.target)
+		f.mayBeGuarded = f.binding != nil || f.bindingsUnknown || c.kept.mayList(f.target)
 		e := newEntry(&f)
-		if e.State == Unowned && ownersErr != nil {
+		if e.State == Unowned && mayLackOwners {
 			e.State = Unknown
 		}
 		c.addProtection(ctx, &e, f.target)
-		r.entries = append(r.entries, e)
+		entries = append(entries, e)
 	}
-	if ownersErr != nil {
-		r.coverage.addGap("the autoscalers of the kinds that cannot be listed")
-	}
-	slices.SortFunc(r.entries, func(a, b Entry) int {
+	slices.SortFunc(entries, func(a, b Entry) int {
 		return cmp.Or(
 			cmp.Compare(slices.Index(states, a.State), slices.Index(states, b.State)),
 			cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.APIVersion, b.APIVersion),
 		)
 	})
-	return r, errors.Join(ownersErr, othersErr), nil
+	return entries
 }
 
 // listOtherKinds returns the workloads that are not Deployments.
@@ -121,6 +130,7 @@ func (c *collector) listOtherKinds(ctx context.Context, known map[targetID]facts
 	for _, kind := range c.kinds.Others() {
 		found, err := c.listKind(ctx, kind, nil)
 		c.noteUnlisted(kind.GroupKind(), err)
+		c.noteOtherVersion(kind.GroupVersionKind(), err)
 		all, errs = append(all, found...), append(errs, listError(kind.GroupResource().String(), err))
 	}
 	hasAutoScaler := map[schema.GroupKind]bool{}
@@ -139,6 +149,7 @@ func (c *collector) listOtherKinds(ctx context.Context, known map[targetID]facts
 			errs = append(errs, err)
 		} else if err != nil {
 			c.skipped = append(c.skipped, err)
+			c.noteFailure(err, outcomesOfManaged()...)
 		}
 	}
 	return all, errors.Join(errs...)
@@ -207,12 +218,8 @@ func (c *collector) gatherFacts(ctx context.Context, namespace string) (known ma
 		c.addManager(a, v1alpha1.GroupVersion.WithKind(input.KindAutoScaler), workload.KeyOf(a.Spec.TargetRef))
 		add(a.Namespace, workload.KeyOf(a.Spec.TargetRef), func(f *facts) { f.autoscalers = append(f.autoscalers, a) })
 	}
-	managers := c.managers.EachLiveObject(ctx, namespace, func(m *binding.ManagerError, obj client.Object) {
-		// Only an HPA is typed, and so comes without its kind.
-		c.addManager(obj, cmp.Or(obj.GetObjectKind().GroupVersionKind(), autoscalingv2.SchemeGroupVersion.WithKind(binding.HPAKind)), workload.Key(m.Target))
-		add(m.Namespace, workload.Key(m.Target), func(f *facts) { f.managers = append(f.managers, newManager(m, obj)) })
-	})
-	return known, bindingsErr != nil, errors.Join(bindingsErr, autoscalersErr, managers)
+	managersErr := c.listManagers(ctx, known)
+	return known, bindingsErr != nil, errors.Join(bindingsErr, autoscalersErr, managersErr)
 }
 
 // listError ignores the error for a kind that is not installed.
@@ -233,6 +240,6 @@ func trimBinding(b *v1alpha1.ScaleBinding) *v1alpha1.ScaleBinding {
 func trimAutoScaler(a *v1alpha1.AutoScaler) *v1alpha1.AutoScaler {
 	kept := &v1alpha1.AutoScaler{ObjectMeta: metav1.ObjectMeta{Namespace: a.Namespace, Name: a.Name, UID: a.UID, Labels: a.Labels, Annotations: a.Annotations}, Spec: a.Spec}
 	kept.Status.Contention = a.Status.Contention
-	kept.Status.Conditions = slices.DeleteFunc(slices.Clone(a.Status.Conditions), func(c metav1.Condition) bool { return !explainsInaction(c) })
+	kept.Status.Conditions = slices.DeleteFunc(slices.Clone(a.Status.Conditions), func(c metav1.Condition) bool { return !explainsInaction(c) && !isUnhealthy(c) })
 	return kept
 }

@@ -15,8 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	"example.com/platform/autoscale-operator/binding"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 )
 
 // cluster has Deployments, and not the operator's kinds.
@@ -56,12 +55,6 @@ func (*cluster) RESTMapper() meta.RESTMapper {
 	return mapper
 }
 
-type noManagers struct{}
-
-func (noManagers) EachLiveObject(context.Context, string, func(*binding.ManagerError, client.Object)) error {
-	return nil
-}
-
 func TestDeploymentsAreReadInPagesAndAnewWhereThoseExpire(t *testing.T) {
 	for name, tc := range map[string]struct {
 		expireAt int
@@ -72,7 +65,7 @@ func TestDeploymentsAreReadInPagesAndAnewWhereThoseExpire(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			reader := &cluster{deployments: 1200, expireAt: tc.expireAt}
-			c := &collector{client: reader, managers: noManagers{}}
+			c := &collector{client: reader}
 
 			r, partial, err := c.collect(t.Context(), "", labels.Everything())
 
@@ -84,4 +77,43 @@ func TestDeploymentsAreReadInPagesAndAnewWhereThoseExpire(t *testing.T) {
 			assert.True(t, c.crdsMissing, "the operator is not installed")
 		})
 	}
+}
+
+func TestCollect(t *testing.T) {
+	t.Run("reads the second page of every kind", func(t *testing.T) {
+		live := fakeCluster(t,
+			liveObject("apps/v1", "Deployment", "template: {metadata: {labels: {app: a}}}"),
+			liveObject("autoscaling/v2", "HorizontalPodAutoscaler", "scaleTargetRef: "+webRef),
+			liveObject("keda.sh/v1alpha1", "ScaledObject", "scaleTargetRef: {name: web}, minReplicaCount: 1"),
+			liveObject("policy/v1", "PodDisruptionBudget", "minAvailable: 1, selector: {matchLabels: {app: a}}"),
+		).WithInterceptorFuncs(interceptor.Funcs{
+			List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
+				if o := new(client.ListOptions).ApplyOptions(options); o.Limit > 0 && o.Continue == "" {
+					list.SetContinue("second")
+					return nil
+				}
+				return c.List(ctx, list)
+			},
+		}).Build()
+
+		r, partial, err := collectorOf(t, live).collect(t.Context(), "", labels.Everything())
+
+		require.NoError(t, err)
+		require.NoError(t, partial)
+		assert.True(t, r.has("contested"))
+		assert.True(t, r.has("blocks-drains"))
+	})
+}
+
+func TestSimilarNames(t *testing.T) {
+	t.Run("a ScaleGuard lists only the very workload", func(t *testing.T) {
+		for held, want := range map[string]bool{"/web@hpa:a/": true, "/my-web@hpa:a/": false, "/web-2@hpa:web/": false, "/StatefulSet.apps:web@hpa:a/": false} {
+			k := keptCounts{entries: map[string]string{"production": held}}
+			assert.Equal(t, want, k.mayList(aDeployment()), held)
+		}
+	})
+	t.Run("the HPA of another ScaledObject is a second owner", func(t *testing.T) {
+		managers := []*manager{aManager("ScaledObject", "web", ""), aManager("HorizontalPodAutoscaler", "keda-hpa-web-2", `ScaledObject "web-2"`)}
+		assert.Equal(t, Contested, newEntry(&facts{target: aDeployment(), managers: managers}).State)
+	})
 }

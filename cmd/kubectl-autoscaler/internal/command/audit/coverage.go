@@ -7,6 +7,8 @@ import (
 	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
@@ -35,7 +37,9 @@ func (c *Coverage) write(w io.Writer) {
 	}
 }
 
-func (c *collector) countAutoscalers(coverage *Coverage, all []*manifest.Document, selected map[*manifest.Document]targetID, known map[targetID]facts) {
+func (c *collector) countAutoscalers(all []*manifest.Document, selected map[*manifest.Document]targetID, known map[targetID]facts) {
+	coverage := &c.coverage
+	withoutTemplate := sets.New[targetID]()
 	unchecked, unrecorded := map[string]int{}, sets.New[targetID]()
 	for _, d := range all {
 		id, isSelected := selected[d]
@@ -52,6 +56,9 @@ func (c *collector) countAutoscalers(coverage *Coverage, all []*manifest.Documen
 			if !t.applied.isRecorded {
 				unrecorded.Insert(id)
 			}
+			if !hasPodTemplate(t.document) {
+				withoutTemplate.Insert(id)
+			}
 		}
 	}
 	for _, which := range slices.Sorted(maps.Keys(unchecked)) {
@@ -60,6 +67,19 @@ func (c *collector) countAutoscalers(coverage *Coverage, all []*manifest.Documen
 	}
 	if n := unrecorded.Len(); n > 0 {
 		coverage.addGap(fmt.Sprintf("%s for %s without a record of the manifest; run validate on the manifests", lint.SetsReplicas, human.Count(n, "workload")))
+	}
+	if n := withoutTemplate.Len(); n > 0 {
+		coverage.addGap(fmt.Sprintf("%s and %s for %s without a pod template", lint.MissingRequest, lint.BlocksDrains, human.Count(n, "workload")))
+	}
+}
+
+// noteOtherVersion names a kind that seems not to be installed only because the cluster serves another version of it.
+func (c *collector) noteOtherVersion(kind schema.GroupVersionKind, listErr error) {
+	if !meta.IsNoMatchError(listErr) {
+		return
+	}
+	if served, err := c.client.RESTMapper().RESTMapping(kind.GroupKind()); err == nil {
+		c.coverage.addGap(fmt.Sprintf("the kind %s, because the cluster serves it as %s, and not as %s", kind.Kind, served.GroupVersionKind.Version, kind.Version))
 	}
 }
 

@@ -68,3 +68,10 @@ func workloadDocument(w *workload.Workload) *manifest.Document {
 	}
 	return d
 }
+
+// hasPodTemplate is false for a custom resource that neither has spec.template nor borrows one, as a Rollout can.
+func hasPodTemplate(d *manifest.Document) bool {
+	containers, _, _ := unstructured.NestedFieldNoCopy(d.Object.Object, "spec", "template", "spec", "containers")
+	_, borrows, _ := unstructured.NestedFieldNoCopy(d.Object.Object, "spec", "workloadRef")
+	return containers != nil || borrows
+}

@@ -131,6 +131,8 @@ type target struct {
 	applied  appliedCount
 	// appliersWithoutCount are the writers whose manifest has no count.
 	appliersWithoutCount []string
+	// progressed is when its latest rollout last advanced.
+	progressed time.Time
 }
 
 func newTarget(w *workload.Workload, countErr error) *target {
@@ -138,7 +140,7 @@ func newTarget(w *workload.Workload, countErr error) *target {
 	t := &target{
 		targetID: targetID{w.GetNamespace(), w.Key()}, apiVersion: w.Kind.APIVersion, resource: w.Kind.GroupResource(), uid: w.GetUID(),
 		replicas: w.Replicas, ready: w.Ready, writers: writers(w),
-		labels: w.GetLabels(), document: workloadDocument(w),
+		labels: w.GetLabels(), document: workloadDocument(w), progressed: lastProgress(w),
 		applied: applied.evidence(w), appliersWithoutCount: applied.appliersWithoutCount(w),
 	}
 	if countErr != nil {
@@ -161,6 +163,8 @@ type facts struct {
 	bindingsUnknown bool
 	// faults are the linter's findings for its autoscalers.
 	faults []lint.Finding
+	// lacksCPURequest is set even if the finding is accepted, or is left out because the LimitRanges are unknown.
+	lacksCPURequest bool
 	// These are the linter's verdict on the applied count.
 	isCountHarmless, isCountAccepted bool
 	// hpaCount is empty unless an HPA or a ScaledObject has the count.
@@ -196,6 +200,7 @@ func newEntry(f *facts) Entry {
 		e.Idle, e.Stopped = f.binding.Spec.Idle, !f.binding.Spec.Idle
 	}
 	e.Why = slices.Concat(e.Why, targetNotes(t, &e), ownerNotes(f), managerNotes(f))
+	e.addHolderHealth(f)
 	e.addFindings(f)
 	e.LastForeignWrite = lastForeignWrite(f, &e)
 	return e

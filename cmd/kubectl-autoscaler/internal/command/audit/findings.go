@@ -7,7 +7,7 @@ import (
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/lint"
 )
 
-// Failing means that an HPA or a ScaledObject reports that it does not work. No manifest shows that.
+// Failing means that an autoscaler reports that it does not work. No manifest shows that.
 const Failing lint.Check = "failing"
 
 // checks never change the state of a workload.
@@ -50,7 +50,7 @@ func (r report) has(name string) bool {
 // addFindings needs the entry's binding and managers to be set.
 func (e *Entry) addFindings(f *facts) {
 	for _, m := range f.managers {
-		if failure := m.failureAt(f.now); failure != "" && !f.isExplained(m) {
+		if failure := m.failureAt(f.now); failure != "" && !f.isExplained(m) && !f.awaitsNewPods(m) {
 			e.add(Finding{Failing, fmt.Sprintf("%s is failing: %s", m.Manager, failure)}, false)
 		}
 	}

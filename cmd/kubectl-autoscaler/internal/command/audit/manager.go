@@ -2,7 +2,6 @@ package audit
 
 import (
 	"fmt"
-	"strconv"
 	"strings"
 	"time"
 
@@ -18,6 +17,7 @@ import (
 	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/kube/guard"
+	"example.com/platform/autoscale-operator/internal/keda"
 )
 
 // manager is another replica manager, with what its status says about its health.
@@ -28,6 +28,8 @@ type manager struct {
 	created time.Time
 	// unknownMetrics are those of an HPA that have no value, while another keeps its conditions healthy.
 	unknownMetrics []string
+	// lacksOnlyCPU is true for an HPA whose only trouble is that no pod has a usable CPU sample.
+	lacksOnlyCPU bool
 	// utilizations are the resources whose utilization an HPA has measured for whole pods.
 	utilizations sets.Set[string]
 	// controllers are the field managers that act for it.
@@ -39,6 +41,7 @@ func newManager(found *binding.ManagerError, obj client.Object) *manager {
 	switch obj := obj.(type) {
 	case *autoscalingv2.HorizontalPodAutoscaler:
 		m.failure, m.unknownMetrics, m.utilizations = hpaFailure(obj), unknownMetrics(obj), measuredUtilizations(obj)
+		m.lacksOnlyCPU = lacksOnlyCPU(obj)
 	case *unstructured.Unstructured:
 		if m.Kind == input.KindScaledObject {
 			m.failure, m.Paused = scaledObjectHealth(obj)
@@ -47,9 +50,8 @@ func newManager(found *binding.ManagerError, obj client.Object) *manager {
 	return m
 }
 
-// newHPAAge is how long an HPA may lack one of its metrics. It is the HPA controller's default for the time in which it
-// sets the CPU of starting pods aside.
-const newHPAAge = 5 * time.Minute
+// newHPAAge is how long a new HPA may lack one of its metrics.
+const newHPAAge = cpuInitializationPeriod
 
 func (m *manager) failureAt(now time.Time) string {
 	if m.failure == "" && len(m.unknownMetrics) > 0 && now.Sub(m.created) >= newHPAAge {
@@ -67,6 +69,8 @@ func managerNotes(f *facts) []string {
 			notes = append(notes, m.String()+" is paused")
 		case len(m.unknownMetrics) > 0 && m.failureAt(f.now) == "":
 			notes = append(notes, fmt.Sprintf("%s is new, and has no value for %s yet", m.Manager, strings.Join(m.unknownMetrics, " and ")))
+		case f.awaitsNewPods(m):
+			notes = append(notes, m.String()+" has no value for the CPU of the new pods yet")
 		}
 	}
 	if f.hpaCount == guard.Preserved {
@@ -87,11 +91,15 @@ func controllersOf(obj client.Object) []string {
 	return names
 }
 
-// hpaFailure ignores ScalingDisabled, which only says that the workload is at 0.
+// isFailing ignores ScalingDisabled, which only says that the workload is at 0.
+func isFailing(c autoscalingv2.HorizontalPodAutoscalerCondition) bool {
+	isRequired := c.Type == autoscalingv2.AbleToScale || c.Type == autoscalingv2.ScalingActive
+	return isRequired && c.Status == corev1.ConditionFalse && c.Reason != "ScalingDisabled"
+}
+
 func hpaFailure(hpa *autoscalingv2.HorizontalPodAutoscaler) string {
 	for _, c := range hpa.Status.Conditions {
-		isRequired := c.Type == autoscalingv2.AbleToScale || c.Type == autoscalingv2.ScalingActive
-		if isRequired && c.Status == corev1.ConditionFalse && c.Reason != "ScalingDisabled" {
+		if isFailing(c) {
 			return describeCondition(metav1.Condition{Type: string(c.Type), Status: metav1.ConditionFalse, Reason: c.Reason, Message: c.Message})
 		}
 	}
@@ -109,7 +117,9 @@ func scaledObjectHealth(u *unstructured.Unstructured) (failure string, isPaused 
 	if runtime.DefaultUnstructuredConverter.FromUnstructured(u.Object, &fields) != nil {
 		return "", false // KEDA has not written this status
 	}
-	if asksForPause(u.GetAnnotations()) || meta.IsStatusConditionTrue(fields.Status.Conditions, "Paused") && !pausesOneDirection(u.GetAnnotations()) {
+	annotations := u.GetAnnotations()
+	asksForPause := keda.IsPaused(annotations) && !keda.HasInvalidCount(annotations)
+	if asksForPause || (meta.IsStatusConditionTrue(fields.Status.Conditions, "Paused") && !pausesOneDirection(annotations)) {
 		return "", true
 	}
 	for _, c := range fields.Status.Conditions {
@@ -121,17 +131,9 @@ func scaledObjectHealth(u *unstructured.Unstructured) (failure string, isPaused 
 	return "", false
 }
 
-func asksForPause(annotations map[string]string) bool {
-	isPaused, _ := strconv.ParseBool(annotations["autoscaling.keda.sh/paused"])
-	_, err := strconv.Atoi(annotations["autoscaling.keda.sh/paused-replicas"])
-	return isPaused || err == nil
-}
-
 // pausesOneDirection is true for a ScaledObject that still scales, although KEDA reports it as paused.
 func pausesOneDirection(annotations map[string]string) bool {
-	in, _ := strconv.ParseBool(annotations["autoscaling.keda.sh/paused-scale-in"])
-	out, _ := strconv.ParseBool(annotations["autoscaling.keda.sh/paused-scale-out"])
-	return in != out
+	return keda.IsOn(annotations, keda.PausedScaleIn) != keda.IsOn(annotations, keda.PausedScaleOut)
 }
 
 func describeCondition(c metav1.Condition) string {

@@ -1,0 +1,56 @@
+package audit
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"example.com/platform/autoscale-operator/api/v1alpha1"
+)
+
+// metricsPatience is how long an AutoScaler may lack a metric before it is failing, so that a restart of Prometheus
+// fails no pipeline.
+const metricsPatience = 5 * time.Minute
+
+// activeHolder returns the AutoScaler that should be scaling the workload now, or nil.
+func (f *facts) activeHolder() *v1alpha1.AutoScaler {
+	if f.binding == nil || !f.binding.Confirmed(f.target.uid) {
+		return nil
+	}
+	isStopped := f.target.replicas == 0 && f.target.noCount == "" && !f.binding.Spec.Idle
+	i := slices.IndexFunc(f.autoscalers, func(a *v1alpha1.AutoScaler) bool { return a.UID == f.binding.Spec.OwnerUID })
+	if i < 0 || isStopped || f.autoscalers[i].PausedAt(f.now) {
+		return nil
+	}
+	return f.autoscalers[i]
+}
+
+// isUnhealthy selects the conditions that addHolderHealth reports.
+func isUnhealthy(c metav1.Condition) bool {
+	if c.Type == v1alpha1.ConditionMetricsAvailable {
+		return c.Status != metav1.ConditionTrue && c.Reason != v1alpha1.ReasonNotEvaluated
+	}
+	return c.Type == v1alpha1.ConditionReady && c.Status == metav1.ConditionFalse
+}
+
+// addHolderHealth says why the count of a held workload does not follow its load. It relies on trimAutoScaler, which
+// drops the healthy conditions.
+func (e *Entry) addHolderHealth(f *facts) {
+	a := f.activeHolder()
+	if a == nil {
+		return
+	}
+	metrics := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionMetricsAvailable)
+	ready := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionReady)
+	switch {
+	case metrics != nil && metrics.Status == metav1.ConditionFalse && f.now.Sub(metrics.LastTransitionTime.Time) >= metricsPatience:
+		e.add(Finding{Failing, fmt.Sprintf("AutoScaler/%s is failing: %s", a.Name, describeCondition(*metrics))}, false)
+	case metrics != nil:
+		e.Why = append(e.Why, fmt.Sprintf("AutoScaler %s lacks a metric: %s", a.Name, describeCondition(*metrics)))
+	case ready != nil && e.State == Held: // a contested workload has its reason already
+		e.Why = append(e.Why, fmt.Sprintf("AutoScaler %s is not ready: %s", a.Name, describeCondition(*ready)))
+	}
+}
