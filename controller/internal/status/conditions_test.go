@@ -262,6 +262,7 @@ func TestWhoSetTheCountIsToStopUnlessItMay(t *testing.T) {
 		"perhaps by the default":     {func(o *Outcome) { o.Target.Replicas = 1 }, "; spec.replicas was last set by kubectl"},
 		"while paused":               {func(o *Outcome) { o.AutoScaler.Spec.Paused = true }, "; spec.replicas was last set by kubectl"},
 		"at 0":                       {func(o *Outcome) { o.Target.Replicas = 0 }, "; spec.replicas was last set by kubectl"},
+		"through /scale":             {func(o *Outcome) { o.Target.ScaledBy = "kubectl" }, "; spec.replicas was last set by kubectl"},
 		"by nobody else":             {func(o *Outcome) { o.Target.SetBy = nil }, ""},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -72,21 +72,19 @@ func testCommands(t *testing.T, e *env.Env) {
 		state         state
 		request, next request
 		needsMutation bool
-		// needsOld marks a message that has a command only before Kubernetes 1.36.
-		needsOld bool
-		want     int32
+		want          int32
 	}{
 		"wake an idle workload":        {state: idle, request: deploy(2), needsMutation: true, want: 1},
 		"stop one that has just woken": {state: woken, request: deploy(0), needsMutation: true, want: 0},
 		"undo a stop":                  {state: running, request: deploy(0), want: 5},
 		"undo a start during a pause":  {state: pausedAtZero, request: deploy(2), want: 0},
 		"end at the count of a pause":  {state: pausedAtFive, request: deploy(2), want: 5},
-		"end at the count of an HPA":   {state: keptForHPA, request: deploy(2), needsOld: true, want: 5},
+		"end at the count of an HPA":   {state: keptForHPA, request: deploy(2), want: 5},
 		"list the HPAs":                {state: keptForHPA, request: createHPA("second"), want: 5},
 		"let a person scale":           {state: running, request: scale(8), next: scale(8), want: 8},
 		"let a returned HPA scale":     {state: takenOverFrom("hpa"), request: createHPA("old"), next: scale(8), want: 8},
 	} {
-		if tc.needsMutation && !canMutate || tc.needsOld && canMutate {
+		if tc.needsMutation && !canMutate {
 			continue
 		}
 		t.Run(name+" while the operator is down", func(t *testing.T) {
@@ -97,6 +95,15 @@ func testCommands(t *testing.T, e *env.Env) {
 				require.Empty(t, tc.next.send(r.subject).rejection)
 			}
 			assert.Equal(t, tc.want, r.count())
+		})
+	}
+
+	if canMutate {
+		t.Run("lower a count that is kept for an HPA or a paused ScaledObject", func(t *testing.T) {
+			r := newReader(t, e, keptForHPA)
+			r.run(strings.Replace(r.commands(deploy(2))[0], "--replicas=5", "--replicas=2", 1))
+			r.deploy(2)
+			assert.Equal(t, int32(2), r.count())
 		})
 	}
 
@@ -125,10 +132,14 @@ func testCommands(t *testing.T, e *env.Env) {
 			}
 		})
 	}
-	t.Run("make way for an HPA", func(t *testing.T) {
+	t.Run("make way for an HPA, and undo that", func(t *testing.T) {
 		r, _ := held(t)
-		r.run(r.commands(createHPA("new"))[0])
+		commands := r.commands(createHPA("new"))
+		require.Len(t, commands, 2)
+		r.run(commands[0])
 		r.awaitGuard(false)
+		r.run(commands[1])
+		r.awaitGuard(true)
 		assert.Equal(t, int32(5), r.count())
 	})
 }

@@ -18,6 +18,8 @@ type state struct {
 	hpa     bool
 	// label and namespaceLabel are the values of keepCountLabel.
 	label, namespaceLabel string
+	// These add other workloads to the ScaleGuards; see names_test.go.
+	hasSimilarNames, isInSecondGuard bool
 }
 
 type spec = v1alpha1.ScaleBindingSpec
@@ -52,7 +54,7 @@ const (
 	scaleTo  = "kubectl -n {namespace} scale {resource}/web --replicas="
 	pauseAt  = "kubectl autoscaler pause scaler -n {namespace} --for 2h --replicas "
 	openAll  = "kubectl -n {namespace} delete scaleguards.autoscale.example.com --all"
-	toDryRun = `kubectl -n {namespace} patch autoscalers.autoscale.example.com scaler --field-manager=autoscaler-cli --type=merge -p '{"spec":{"dryRun":true}}'`
+	dryRunTo = `kubectl -n {namespace} patch autoscalers.autoscale.example.com scaler --field-manager=autoscaler-cli --type=merge -p '{"spec":{"dryRun":`
 )
 
 // The messages, word for word.
@@ -61,35 +63,36 @@ const (
 	leaveOut = ". Leave {field} out of what you apply. "
 	byHand   = "To scale by hand, pause it first: " + pauseAt
 	toWake   = "To wake it by hand, run: " + scaleTo + "1"
-	toUndo   = "If that is a mistake, run: " + scaleTo + "{old}"
+	toUndo   = "If that is a mistake, leave {field} out of what you apply, as docs/tasks/remove-replicas.md describes. To restore the count after the update, run: " + scaleTo + "{old}"
 
 	leaveOutSafely = ". Leave {field} out of what you apply, as docs/tasks/remove-replicas.md describes. "
 
 	kept        = holds + ": it stays at {old}, and the rest was applied" + leaveOut + byHand + "{old}"
 	keptIdle    = holds + ": it stays idle at 0, and the rest was applied" + leaveOut + toWake
-	keptRunning = holds + ": it stays at {old}, and the rest was applied" + leaveOut + "If you meant to stop it, run: " + scaleTo + "0"
-	keptPaused  = "The AutoScaler of {workload} is paused: the replica count stays at {old}, and the rest was applied. " +
-		"To change it, run this with your count: " + scaleTo + "{old}"
+	keptRunning = holds + ": it stays at {old}, and the rest was applied" + leaveOut + "If you meant to stop it until someone scales it up again, run: " + scaleTo + "0"
+	keptPaused  = "The AutoScaler of {workload} is paused: the replica count stays at {old}, and the rest was applied" + leaveOut +
+		"To change the count until the pause ends, run this with yours: " + scaleTo + "{old}"
 	changes     = holds + ", which is {old} and would become {new}" + leaveOutSafely + byHand + "{old}"
 	changesIdle = holds + ", which is idle at 0 and would become {new}" + leaveOutSafely + toWake
 	stops       = "This update stops {workload}, and AutoScaler scaler does not start it again. " + toUndo
-	interrupts  = "This update removes the pods of {workload}, but AutoScaler scaler starts new ones if there is work. To keep it at 0 for now, run: " + pauseAt + "0"
+	interrupts  = "This update removes the pods of {workload}, but AutoScaler scaler starts new ones if there is work" + leaveOutSafely + "To keep it at 0 for now, run: " + pauseAt + "0"
 	lowers      = "This update lowers the replica count of {workload} from {old} to {new} while its AutoScaler is paused or waiting. " + toUndo
 	raises      = "This update raises the replica count of {workload} from {old} to {new} while its AutoScaler is paused or waiting. " + toUndo
 	noScaling   = holds + ". " + byHand + "8 (without the plugin, see docs/manual-takeover.md). If the operator is down, run: " + openAll
 
 	removeHPA     = "spec.scaleTargetRef: " + holds + ". To keep the AutoScaler, remove this HPA from what you apply. "
-	handOver      = "To hand the workload over, make the AutoScaler a dry run first, which takes two commits with Flux: " + toDryRun
+	handOver      = "To hand the workload over, first deploy the AutoScaler with dryRun: true. Nothing scales the workload between the two deploys. " + inEmergency
+	inEmergency   = "Only in an emergency, run: " + dryRunTo + "true}}' (this can outlast later deploys). To undo it, run: " + dryRunTo + "null}}'"
 	noNewHPA      = removeHPA + handOver
 	noChartHPA    = removeHPA + "If this release uses a --post-renderer, repeat the upgrade with it. " + handOver
 	tookOver      = "AutoScaler scaler took over {workload} from this {kind}, and stops scaling it now. "
-	ifDown        = "If the operator is down, nothing scales the workload until you run: " + openAll
-	hpaIsBack     = tookOver + "Delete one of the two. " + ifDown
-	managerIsBack = tookOver + "Delete the AutoScaler, or see its status for how to keep it. " + ifDown
+	ifDown        = "If this is applied while the operator is down, nothing scales the workload until you run: " + openAll + " (the operator recreates them)"
+	hpaIsBack     = tookOver + "Keep only one of the two in your manifests. " + ifDown
+	managerIsBack = tookOver + "Remove the AutoScaler from your manifests, or see its status for how to keep it. " + ifDown
 	rolloutIsBack = tookOver + "Point its spec.targetRef at the Rollout. " + ifDown
-	keptHPACount  = "Leave {field} out of what you apply. HPA first scales {workload}: the replica count stays at {old}, and the rest was applied. " +
-		"If this deploy removes the HPA, deploy again."
-	lowersHPACount = "HPA first scales {workload}, and this update lowers its count from {old}" + leaveOutSafely + "To restore the count, run: " + scaleTo + "{old}"
+	keptHPACount  = "Leave {field} out of what you apply. An HPA or a ScaledObject scales {workload}: the replica count stays at {old}, and the rest was applied. " +
+		"If that autoscaler is paused or this deploy removes it, run this after the deploy, with your count: " + scaleTo + "{old}"
+	lowersHPACount = "An HPA or a ScaledObject scales {workload}, and this update lowers its count from {old}" + leaveOutSafely + "To restore the count, run: " + scaleTo + "{old}"
 	secondHPA      = "HPA first already scales {workload}, and two HPAs of one workload both stop scaling. Keep only one. To list them, run: kubectl -n {namespace} get hpa"
 )
 
@@ -214,11 +217,12 @@ func always(s state, r request, want *outcome) row { return row{s, r, want, want
 
 // The messages about other replica managers and the operator's own kinds.
 const (
-	noNewManager = holds + ", which this {kind} targets. " + handOver
+	noNewManager = holds + ", which this {kind} targets. To keep the AutoScaler, remove this {kind} from what you apply. " + handOver
 	isReplaced   = holds + ", which this Rollout replaces. That AutoScaler stops scaling the Deployment; point its spec.targetRef at the Rollout if you have not yet. " +
 		"The Rollout needs the Deployment's current count; see docs/tasks/workloads.md#move-a-deployment-to-a-rollout"
-	onlyOperator = "only the operator writes a {kind}: it is derived from the AutoScalers of the namespace. To set the count of a workload by hand, " +
-		"pause its AutoScaler. To free the workload, delete the AutoScaler. To find it, run: kubectl -n {namespace} get scalebindings"
+	onlyOperator = "only the operator writes a {kind}: it is derived from the AutoScalers of the namespace. Leave it out of what you apply. " +
+		"To free a workload, remove its AutoScaler from your manifests. To set a count by hand, see docs/manual-takeover.md. " +
+		"To find the AutoScaler, run: kubectl -n {namespace} get scalebindings"
 )
 
 func takenOverFrom(resource string) state {

@@ -218,7 +218,7 @@ func (w *subject) enter(r request) {
 	require.NoError(w, err)
 	var guards v1alpha1.ScaleGuardList
 	require.NoError(w, index.Client.List(w.Context(), &guards))
-	w.store(guards.Items)
+	w.store(w.arrange(guards.Items))
 }
 
 func (w *subject) hpa(name string) *autoscalingv2.HorizontalPodAutoscaler {
@@ -311,7 +311,7 @@ func (w *subject) check(r request, want outcome) {
 func runTable(t *testing.T, canMutate bool, newServer func(t *testing.T, labels map[string]string) server) {
 	t.Helper()
 	runRows(t, slices.Concat(documented, details, managerRows()), []workload.Kind{workload.Deployment, kinds.Cache}, canMutate, newServer)
-	runRows(t, slices.Concat(referenceRows, ownKindRows), []workload.Kind{workload.Deployment}, canMutate, newServer)
+	runRows(t, slices.Concat(referenceRows, nameRows, ownKindRows), []workload.Kind{workload.Deployment}, canMutate, newServer)
 	runRows(t, onePerPolicy, []workload.Kind{kinds.StatefulSet, kinds.Rollout}, canMutate, newServer)
 }
 
