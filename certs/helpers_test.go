@@ -36,7 +36,8 @@ type authority struct {
 	*testing.T
 	certificate *x509.Certificate
 	key         crypto.Signer
-	pem         []byte
+	// pem is the root's certificate, and chain has those of the intermediate CAs up to it.
+	pem, chain []byte
 }
 
 func newAuthority(t *testing.T, at time.Time) *authority {
@@ -50,6 +51,27 @@ func newAuthority(t *testing.T, at time.Time) *authority {
 	return a
 }
 
+// intermediate returns a CA below this one.
+func (a *authority) intermediate(notAfter time.Time) *authority {
+	a.Helper()
+	key, pem, certificate := sign(a.T, &x509.Certificate{
+		SerialNumber: big.NewInt(2), Subject: pkix.Name{CommonName: "below " + a.certificate.Subject.CommonName},
+		NotBefore: a.certificate.NotBefore, NotAfter: notAfter,
+		IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign,
+	}, a.certificate, a.key)
+	return &authority{T: a.T, certificate: certificate, key: key, pem: a.pem, chain: slices.Concat(pem, a.chain)}
+}
+
+// renewed returns another certificate for a root's name and key.
+func (a *authority) renewed(notAfter time.Time) string {
+	a.Helper()
+	template := *a.certificate
+	template.NotAfter = notAfter
+	pem, _, err := pki.SignCertificate(&template, &template, a.key.Public(), a.key)
+	require.NoError(a, err)
+	return string(pem)
+}
+
 // issue returns the data of a Secret with a new certificate.
 func (a *authority) issue(at time.Time, usages ...x509.ExtKeyUsage) map[string][]byte {
 	a.Helper()
@@ -59,7 +81,7 @@ func (a *authority) issue(at time.Time, usages ...x509.ExtKeyUsage) map[string][
 	}, a.certificate, a.key)
 	encoded, err := pki.EncodePrivateKey(key, cmapi.PKCS8)
 	require.NoError(a, err)
-	return map[string][]byte{"tls.crt": certificate, "tls.key": encoded, "ca.crt": a.pem}
+	return map[string][]byte{"tls.crt": slices.Concat(certificate, a.chain), "tls.key": encoded, "ca.crt": a.pem}
 }
 
 // sign makes a key and its certificate. Without a signer the certificate is self-signed.
@@ -126,9 +148,10 @@ func (e *env) write(data map[string][]byte) {
 // serves expects that the certificate in data is served.
 func (e *env) serves(data map[string][]byte) {
 	e.Helper()
-	want, err := pki.DecodeX509CertificateBytes(data["tls.crt"])
+	want, err := pki.DecodeX509CertificateSetBytes(data["tls.crt"])
 	require.NoError(e, err)
 	current, err := e.GetCertificate(nil)
 	require.NoError(e, err)
-	require.True(e, want.Equal(current.Leaf))
+	require.True(e, want[0].Equal(current.Leaf))
+	require.Len(e, current.Certificate, len(want), "clients need the intermediate CAs too")
 }

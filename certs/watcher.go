@@ -45,7 +45,7 @@ type Watcher struct {
 	Pod      *corev1.ObjectReference
 
 	mu      sync.RWMutex
-	current *tls.Certificate
+	current *servingCertificate
 	// err is why the content of the Secret is not served, or nil.
 	err error
 }
@@ -93,7 +93,7 @@ func (w *Watcher) refresh(ctx context.Context) {
 	}
 }
 
-func (w *Watcher) read(ctx context.Context) (*tls.Certificate, error) {
+func (w *Watcher) read(ctx context.Context) (*servingCertificate, error) {
 	secret := &corev1.Secret{}
 	err := w.Reader.Get(ctx, w.Secret, secret)
 	if apierrors.IsNotFound(err) {
@@ -116,7 +116,7 @@ func (w *Watcher) GetCertificate(*tls.ClientHelloInfo) (*tls.Certificate, error)
 	if w.current == nil {
 		return nil, cmp.Or(w.err, errNotRead)
 	}
-	return w.current, nil
+	return &w.current.Certificate, nil
 }
 
 // Check is a readiness check: it fails unless the served certificate is valid now.
@@ -134,14 +134,17 @@ func (w *Watcher) Check() error {
 }
 
 var notAfter = prometheus.NewDesc("autoscale_serving_certificate_not_after_timestamp_seconds",
-	"When the certificate that this replica serves expires, as a Unix time.", nil, nil)
+	"When the certificate that this replica serves expires, or one of its CAs if that is earlier, as a Unix time.", nil, nil)
 
 // Describe implements prometheus.Collector.
 func (*Watcher) Describe(descs chan<- *prometheus.Desc) { descs <- notAfter }
 
 // Collect implements prometheus.Collector. There is no series before the first certificate.
 func (w *Watcher) Collect(metrics chan<- prometheus.Metric) {
-	if current, err := w.GetCertificate(nil); err == nil {
-		metrics <- prometheus.MustNewConstMetric(notAfter, prometheus.GaugeValue, float64(current.Leaf.NotAfter.Unix()))
+	w.mu.RLock()
+	current := w.current
+	w.mu.RUnlock()
+	if current != nil {
+		metrics <- prometheus.MustNewConstMetric(notAfter, prometheus.GaugeValue, float64(current.trustedUntil.Unix()))
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/testutil"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 )
@@ -49,6 +50,57 @@ func TestAnUnusableCertificateNeverReplacesAValidOne(t *testing.T) {
 	e.refresh(t.Context())
 	e.serves(renewed)
 	require.NoError(t, e.Check())
+}
+
+func TestRecreatedSecret(t *testing.T) {
+	e := newEnv(t, interceptor.Funcs{})
+	first := newAuthority(t, now).issue(now)
+	e.write(first)
+	e.refresh(t.Context())
+
+	require.NoError(t, e.client.DeleteAllOf(t.Context(), &corev1.Secret{}, client.InNamespace(e.Secret.Namespace)))
+	e.refresh(t.Context())
+	e.serves(first)
+	require.NoError(t, e.Check())
+
+	fromAnotherCA := newAuthority(t, now).issue(now)
+	e.write(fromAnotherCA)
+	e.refresh(t.Context())
+	e.serves(fromAnotherCA)
+}
+
+func TestExpiryMetric(t *testing.T) {
+	soon := now.Add(time.Hour)
+	leafEnd := now.Add(life)
+	ca := newAuthority(t, now)
+	expiring := newAuthority(t, soon.Add(-caLife))
+	outlivesCA := expiring.issue(now)
+	renewed := expiring.renewed(now.Add(caLife))
+	for name, tc := range map[string]struct {
+		data map[string][]byte
+		want time.Time
+	}{
+		"reports the certificate if it expires first":   {ca.intermediate(now.Add(caLife)).issue(now), leafEnd},
+		"reports the certificate without a ca.crt":      {with(outlivesCA, "ca.crt", ""), leafEnd},
+		"reports a root that expires first":             {outlivesCA, soon},
+		"reports an intermediate CA that expires first": {ca.intermediate(soon).issue(now), soon},
+		"ignores a CA that is not in the chain":         {with(ca.issue(now), "ca.crt", string(expiring.pem)+string(ca.pem)), leafEnd},
+		"ignores a CA whose renewal comes after it":     {with(outlivesCA, "ca.crt", string(expiring.pem)+renewed), leafEnd},
+		"ignores a CA whose renewal comes before it":    {with(outlivesCA, "ca.crt", renewed+string(expiring.pem)), leafEnd},
+	} {
+		t.Run(name, func(t *testing.T) {
+			e := newEnv(t, interceptor.Funcs{})
+			// The metric has to follow even if only ca.crt changes.
+			e.write(outlivesCA)
+			e.refresh(t.Context())
+
+			e.write(tc.data)
+			e.refresh(t.Context())
+
+			e.serves(tc.data)
+			assert.Equal(t, float64(tc.want.Unix()), testutil.ToFloat64(e.Watcher))
+		})
+	}
 }
 
 func TestStart(t *testing.T) {

@@ -93,10 +93,10 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: The serving certificate of {{ $labels.instance }} in {{ $labels.namespace }} expires in {{ $value | humanizeDuration }}.
+      summary: The serving certificate of {{ $labels.instance }} in {{ $labels.namespace }}, or one of its CAs, expires in {{ $value | humanizeDuration }}.
       description: >-
-        The certificate should have been renewed by now. When it expires, the replica becomes unready. If no
-        replica is ready, AutoScalers and MetricProfiles cannot be created or changed.
+        It should have been renewed by now. When it expires, the API server can no longer call this replica's
+        webhooks. If that affects every replica, AutoScalers and MetricProfiles cannot be created or changed.
       runbook_url: RUNBOOK_URL#autoscalecertificateexpiring
 
 - name: autoscale-replicas

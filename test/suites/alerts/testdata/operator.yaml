@@ -205,8 +205,8 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: ops, pod: a, instance: 10.0.0.1:8443, severity: warning}
       exp_annotations:
-        summary: The serving certificate of 10.0.0.1:8443 in ops expires in 6d 23h 40m 0s.
-        description: The certificate should have been renewed by now. When it expires, the replica becomes unready. If no replica is ready, AutoScalers and MetricProfiles cannot be created or changed.
+        summary: The serving certificate of 10.0.0.1:8443 in ops, or one of its CAs, expires in 6d 23h 40m 0s.
+        description: It should have been renewed by now. When it expires, the API server can no longer call this replica's webhooks. If that affects every replica, AutoScalers and MetricProfiles cannot be created or changed.
         runbook_url: RUNBOOK_URL#autoscalecertificateexpiring
 - name: a certificate is renewed in time
   input_series:
