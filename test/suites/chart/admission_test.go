@@ -123,7 +123,7 @@ func TestGuardMessages(t *testing.T) {
 			return strings.HasSuffix(p.Name, "-guard-horizontalpodautoscalers")
 		})
 		require.NotEqual(t, -1, i)
-		assert.Regexp(t, "remove this HPA from what you apply.*make the AutoScaler a dry run", policies[i].Spec.Validations[0].MessageExpression)
+		assert.Regexp(t, "remove this HPA from what you apply.*first deploy the AutoScaler with dryRun: true", policies[i].Spec.Validations[0].MessageExpression)
 	})
 }
 

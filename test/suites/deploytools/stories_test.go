@@ -43,7 +43,7 @@ func renameWithReject(r *release) {
 	output := r.upgradeMustFail("autoscaler=web-hpa")
 
 	assert.Contains(r, output, `AutoScaler "web" already scales`)
-	assert.Contains(r, output, "or set claimPolicy: Wait to take over when it is gone")
+	assert.Contains(r, output, "if this change removes that autoscaler, set claimPolicy: Wait")
 	assert.False(r, r.exists(&v1alpha1.AutoScaler{}, "web-hpa"))
 	assert.True(r, r.exists(&v1alpha1.AutoScaler{}, "web"), "helm deletes nothing after an error")
 	assert.Equal(r, before.Spec, r.binding().Spec)
@@ -133,8 +133,8 @@ func toHPAUnpaused(r *release) {
 	output := r.upgradeMustFail("hpa=web")
 
 	assert.Contains(r, output, "AutoScaler web holds the replica count of Deployment "+r.namespace+"/web")
-	assert.Contains(r, output, "make the AutoScaler a dry run first")
-	assert.Contains(r, output, "two commits with Flux")
+	assert.Contains(r, output, "first deploy the AutoScaler with dryRun: true")
+	assert.Contains(r, output, "Nothing scales the workload between the two deploys")
 	assert.False(r, r.exists(&autoscalingv2.HorizontalPodAutoscaler{}, "web"))
 	assert.Equal(r, before.Spec, r.binding().Spec)
 	assert.Equal(r, int32(demanded), r.replicas())

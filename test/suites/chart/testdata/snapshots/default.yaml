@@ -1303,7 +1303,8 @@ spec:
       as docs/tasks/remove-replicas.md describes. " : "Leave replicas out of what
       you apply. ") + variables.command : "The AutoScaler of " + "Deployment " + request.namespace
       + "/" + request.name + " is paused: the replica count stays at " + string(oldObject.?spec.?replicas.orValue(1))
-      + ", and the rest was applied. To change it, run this with your count: " + "kubectl
+      + ", and the rest was applied. " + "Leave replicas out of what you apply. "
+      + "To change the count until the pause ends, run this with yours: " + "kubectl
       -n " + request.namespace + " scale deployments.apps/" + request.name + " --replicas="
       + string(oldObject.?spec.?replicas.orValue(1))'
     reason: Forbidden
@@ -1330,10 +1331,10 @@ spec:
       == "" && (params.spec.held.split("/" + request.name + "@ignoreZero/", 2).size()
       == 2 || params.spec.held.split("/" + request.name + "@woken/", 2).size() ==
       2 || params.spec.held.split("/" + request.name + "@idle/", 2).size() == 2) ?
-      "If you meant to stop it, run: " + "kubectl -n " + request.namespace + " scale
-      deployments.apps/" + request.name + " --replicas=" + "0" : "To scale by hand,
-      pause it first: kubectl autoscaler pause " + variables.holder + " -n " + request.namespace
-      + " --for 2h --replicas " + string(oldObject.?spec.?replicas.orValue(1))'
+      "If you meant to stop it until someone scales it up again, run: " + "kubectl
+      -n " + request.namespace + " scale deployments.apps/" + request.name + " --replicas="
+      + "0" : "To scale by hand, pause it first: kubectl autoscaler pause " + variables.holder
+      + " -n " + request.namespace + " --for 2h --replicas " + string(oldObject.?spec.?replicas.orValue(1))'
     name: command
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -1394,8 +1395,10 @@ spec:
     name: entry
   - expression: 'variables.entry == "" ? variables.key : variables.entry'
     name: holder
-  - expression: '"If that is a mistake, run: " + "kubectl -n " + request.namespace
-      + " scale deployments.apps/" + request.name + " --replicas=" + string(oldObject.?spec.?replicas.orValue(1))'
+  - expression: '"If that is a mistake, leave replicas out of what you apply, as docs/tasks/remove-replicas.md
+      describes. " + "To restore the count after the update, run: " + "kubectl -n
+      " + request.namespace + " scale deployments.apps/" + request.name + " --replicas="
+      + string(oldObject.?spec.?replicas.orValue(1))'
     name: howToUndo
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -1455,10 +1458,13 @@ spec:
       holds the replica count of " + variables.workload + ". To keep the AutoScaler,
       remove this HPA from what you apply. " + (object.metadata.?labels[?"app.kubernetes.io/managed-by"].orValue("")
       == "Helm" ? "If this release uses a --post-renderer, repeat the upgrade with
-      it. " : "") + "To hand the workload over, make the AutoScaler a dry run first,
-      which takes two commits with Flux: kubectl -n " + request.namespace + " patch
-      autoscalers.autoscale.example.com " + variables.holder + " --field-manager=autoscaler-cli
-      --type=merge -p ''{\"spec\":{\"dryRun\":true}}''"'
+      it. " : "") + "To hand the workload over, first deploy the AutoScaler with dryRun:
+      true. Nothing scales the workload between the two deploys. " + "Only in an emergency,
+      run: " + "kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
+      " + variables.holder + " --field-manager=autoscaler-cli --type=merge -p ''{\"spec\":{\"dryRun\":true}}''"
+      + " (this can outlast later deploys). To undo it, run: " + "kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --field-manager=autoscaler-cli
+      --type=merge -p ''{\"spec\":{\"dryRun\":null}}''"'
     reason: Forbidden
   variables:
   - expression: '[object.spec.scaleTargetRef.?apiVersion.orValue("").contains("/")
@@ -1513,11 +1519,11 @@ spec:
   - expression: variables.returned.size() == 0
     messageExpression: '"AutoScaler " + variables.holder + " took over " + variables.workload
       + " from this " + "HorizontalPodAutoscaler" + ", and stops scaling it now. "
-      + "Delete one of the two. " + (object.metadata.?labels[?"app.kubernetes.io/managed-by"].orValue("")
+      + "Keep only one of the two in your manifests. " + (object.metadata.?labels[?"app.kubernetes.io/managed-by"].orValue("")
       == "Helm" ? "If this release uses a --post-renderer, repeat the upgrade with
-      it. " : "") + "If the operator is down, nothing scales the workload until you
-      run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
-      --all"'
+      it. " : "") + "If this is applied while the operator is down, nothing scales
+      the workload until you run: " + "kubectl -n " + request.namespace + " delete
+      scaleguards.autoscale.example.com --all" + " (the operator recreates them)"'
   variables:
   - expression: '[[object.spec.scaleTargetRef.?apiVersion.orValue("").contains("/")
       ? object.spec.scaleTargetRef.apiVersion.split("/", 2)[0] : ""].map(group, [{"deployment":"Deployment"}[?object.spec.scaleTargetRef.kind].orValue(object.spec.scaleTargetRef.kind)].map(kind,
@@ -1575,12 +1581,17 @@ spec:
   validations:
   - expression: variables.taken.size() == 0
     messageExpression: '"AutoScaler " + variables.holder + " holds the replica count
-      of " + variables.workload + ", which this " + "ScaledObject" + " targets. "
-      + (object.metadata.?labels[?"app.kubernetes.io/managed-by"].orValue("") == "Helm"
-      ? "If this release uses a --post-renderer, repeat the upgrade with it. " : "")
-      + "To hand the workload over, make the AutoScaler a dry run first, which takes
-      two commits with Flux: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
-      " + variables.holder + " --field-manager=autoscaler-cli --type=merge -p ''{\"spec\":{\"dryRun\":true}}''"'
+      of " + variables.workload + ", which this " + "ScaledObject" + " targets. To
+      keep the AutoScaler, remove this " + "ScaledObject" + " from what you apply.
+      " + (object.metadata.?labels[?"app.kubernetes.io/managed-by"].orValue("") ==
+      "Helm" ? "If this release uses a --post-renderer, repeat the upgrade with it.
+      " : "") + "To hand the workload over, first deploy the AutoScaler with dryRun:
+      true. Nothing scales the workload between the two deploys. " + "Only in an emergency,
+      run: " + "kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
+      " + variables.holder + " --field-manager=autoscaler-cli --type=merge -p ''{\"spec\":{\"dryRun\":true}}''"
+      + " (this can outlast later deploys). To undo it, run: " + "kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --field-manager=autoscaler-cli
+      --type=merge -p ''{\"spec\":{\"dryRun\":null}}''"'
     reason: Forbidden
   variables:
   - expression: '([{"apiVersion": object.spec.scaleTargetRef.?apiVersion.orValue(""),
@@ -1653,12 +1664,13 @@ spec:
   validations:
   - expression: variables.returned.size() == 0
     messageExpression: '"AutoScaler " + variables.holder + " took over " + variables.workload
-      + " from this " + "ScaledObject" + ", and stops scaling it now. " + "Delete
-      the AutoScaler, or see its status for how to keep it. " + (object.metadata.?labels[?"app.kubernetes.io/managed-by"].orValue("")
-      == "Helm" ? "If this release uses a --post-renderer, repeat the upgrade with
-      it. " : "") + "If the operator is down, nothing scales the workload until you
-      run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
-      --all"'
+      + " from this " + "ScaledObject" + ", and stops scaling it now. " + "Remove
+      the AutoScaler from your manifests, or see its status for how to keep it. "
+      + (object.metadata.?labels[?"app.kubernetes.io/managed-by"].orValue("") == "Helm"
+      ? "If this release uses a --post-renderer, repeat the upgrade with it. " : "")
+      + "If this is applied while the operator is down, nothing scales the workload
+      until you run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      --all" + " (the operator recreates them)"'
   variables:
   - expression: '([{"apiVersion": object.spec.scaleTargetRef.?apiVersion.orValue(""),
       "kind": object.spec.scaleTargetRef.?kind.orValue("") == "" ? "Deployment" :
@@ -1720,11 +1732,16 @@ spec:
   - expression: variables.taken.size() == 0
     messageExpression: '"AutoScaler " + variables.holder + " holds the replica count
       of " + variables.workload + ", which this " + "WatermarkPodAutoscaler" + " targets.
-      " + (object.metadata.?labels[?"app.kubernetes.io/managed-by"].orValue("") ==
-      "Helm" ? "If this release uses a --post-renderer, repeat the upgrade with it.
-      " : "") + "To hand the workload over, make the AutoScaler a dry run first, which
-      takes two commits with Flux: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
-      " + variables.holder + " --field-manager=autoscaler-cli --type=merge -p ''{\"spec\":{\"dryRun\":true}}''"'
+      To keep the AutoScaler, remove this " + "WatermarkPodAutoscaler" + " from what
+      you apply. " + (object.metadata.?labels[?"app.kubernetes.io/managed-by"].orValue("")
+      == "Helm" ? "If this release uses a --post-renderer, repeat the upgrade with
+      it. " : "") + "To hand the workload over, first deploy the AutoScaler with dryRun:
+      true. Nothing scales the workload between the two deploys. " + "Only in an emergency,
+      run: " + "kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
+      " + variables.holder + " --field-manager=autoscaler-cli --type=merge -p ''{\"spec\":{\"dryRun\":true}}''"
+      + " (this can outlast later deploys). To undo it, run: " + "kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --field-manager=autoscaler-cli
+      --type=merge -p ''{\"spec\":{\"dryRun\":null}}''"'
     reason: Forbidden
   variables:
   - expression: '(object.spec.?dryRun.orValue(false) ? [] : [{"apiVersion": object.spec.scaleTargetRef.?apiVersion.orValue(""),
@@ -1797,11 +1814,12 @@ spec:
   - expression: variables.returned.size() == 0
     messageExpression: '"AutoScaler " + variables.holder + " took over " + variables.workload
       + " from this " + "WatermarkPodAutoscaler" + ", and stops scaling it now. "
-      + "Delete the AutoScaler, or see its status for how to keep it. " + (object.metadata.?labels[?"app.kubernetes.io/managed-by"].orValue("")
+      + "Remove the AutoScaler from your manifests, or see its status for how to keep
+      it. " + (object.metadata.?labels[?"app.kubernetes.io/managed-by"].orValue("")
       == "Helm" ? "If this release uses a --post-renderer, repeat the upgrade with
-      it. " : "") + "If the operator is down, nothing scales the workload until you
-      run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
-      --all"'
+      it. " : "") + "If this is applied while the operator is down, nothing scales
+      the workload until you run: " + "kubectl -n " + request.namespace + " delete
+      scaleguards.autoscale.example.com --all" + " (the operator recreates them)"'
   variables:
   - expression: '(object.spec.?dryRun.orValue(false) ? [] : [{"apiVersion": object.spec.scaleTargetRef.?apiVersion.orValue(""),
       "kind": object.spec.scaleTargetRef.kind, "name": object.spec.scaleTargetRef.name}])
@@ -1862,11 +1880,16 @@ spec:
   - expression: variables.taken.size() == 0
     messageExpression: '"AutoScaler " + variables.holder + " holds the replica count
       of " + variables.workload + ", which this " + "DatadogPodAutoscaler" + " targets.
-      " + (object.metadata.?labels[?"app.kubernetes.io/managed-by"].orValue("") ==
-      "Helm" ? "If this release uses a --post-renderer, repeat the upgrade with it.
-      " : "") + "To hand the workload over, make the AutoScaler a dry run first, which
-      takes two commits with Flux: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
-      " + variables.holder + " --field-manager=autoscaler-cli --type=merge -p ''{\"spec\":{\"dryRun\":true}}''"'
+      To keep the AutoScaler, remove this " + "DatadogPodAutoscaler" + " from what
+      you apply. " + (object.metadata.?labels[?"app.kubernetes.io/managed-by"].orValue("")
+      == "Helm" ? "If this release uses a --post-renderer, repeat the upgrade with
+      it. " : "") + "To hand the workload over, first deploy the AutoScaler with dryRun:
+      true. Nothing scales the workload between the two deploys. " + "Only in an emergency,
+      run: " + "kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
+      " + variables.holder + " --field-manager=autoscaler-cli --type=merge -p ''{\"spec\":{\"dryRun\":true}}''"
+      + " (this can outlast later deploys). To undo it, run: " + "kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --field-manager=autoscaler-cli
+      --type=merge -p ''{\"spec\":{\"dryRun\":null}}''"'
     reason: Forbidden
   variables:
   - expression: '(object.spec.?applyPolicy.?mode.orValue("") == "Preview" || object.spec.?applyPolicy.?scaleUp.?strategy.orValue("")
@@ -1942,11 +1965,12 @@ spec:
   - expression: variables.returned.size() == 0
     messageExpression: '"AutoScaler " + variables.holder + " took over " + variables.workload
       + " from this " + "DatadogPodAutoscaler" + ", and stops scaling it now. " +
-      "Delete the AutoScaler, or see its status for how to keep it. " + (object.metadata.?labels[?"app.kubernetes.io/managed-by"].orValue("")
+      "Remove the AutoScaler from your manifests, or see its status for how to keep
+      it. " + (object.metadata.?labels[?"app.kubernetes.io/managed-by"].orValue("")
       == "Helm" ? "If this release uses a --post-renderer, repeat the upgrade with
-      it. " : "") + "If the operator is down, nothing scales the workload until you
-      run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
-      --all"'
+      it. " : "") + "If this is applied while the operator is down, nothing scales
+      the workload until you run: " + "kubectl -n " + request.namespace + " delete
+      scaleguards.autoscale.example.com --all" + " (the operator recreates them)"'
   variables:
   - expression: '(object.spec.?applyPolicy.?mode.orValue("") == "Preview" || object.spec.?applyPolicy.?scaleUp.?strategy.orValue("")
       == "Disabled" && object.spec.?applyPolicy.?scaleDown.?strategy.orValue("") ==
@@ -2086,9 +2110,9 @@ spec:
       + " from this " + "Rollout" + ", and stops scaling it now. " + "Point its spec.targetRef
       at the Rollout. " + (object.metadata.?labels[?"app.kubernetes.io/managed-by"].orValue("")
       == "Helm" ? "If this release uses a --post-renderer, repeat the upgrade with
-      it. " : "") + "If the operator is down, nothing scales the workload until you
-      run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
-      --all"'
+      it. " : "") + "If this is applied while the operator is down, nothing scales
+      the workload until you run: " + "kubectl -n " + request.namespace + " delete
+      scaleguards.autoscale.example.com --all" + " (the operator recreates them)"'
   variables:
   - expression: '(object.spec.?workloadRef.?scaleDown.orValue("") in ["onsuccess",
       "progressively"] ? [{"apiVersion": object.spec.workloadRef.?apiVersion.orValue(""),
@@ -2150,9 +2174,10 @@ spec:
   validations:
   - expression: "false"
     messageExpression: '"only the operator writes a " + request.kind.kind + ": it
-      is derived from the AutoScalers of the namespace. " + "To set the count of a
-      workload by hand, pause its AutoScaler. To free the workload, delete the AutoScaler.
-      " + "To find it, run: kubectl -n " + request.namespace + " get scalebindings"'
+      is derived from the AutoScalers of the namespace. " + "Leave it out of what
+      you apply. To free a workload, remove its AutoScaler from your manifests. "
+      + "To set a count by hand, see docs/manual-takeover.md. To find the AutoScaler,
+      run: kubectl -n " + request.namespace + " get scalebindings"'
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

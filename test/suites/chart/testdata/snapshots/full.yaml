@@ -1732,7 +1732,8 @@ spec:
       as docs/tasks/remove-replicas.md describes. " : "Leave replicas out of what
       you apply. ") + variables.command : "The AutoScaler of " + "Deployment " + request.namespace
       + "/" + request.name + " is paused: the replica count stays at " + string(oldObject.?spec.?replicas.orValue(1))
-      + ", and the rest was applied. To change it, run this with your count: " + "kubectl
+      + ", and the rest was applied. " + "Leave replicas out of what you apply. "
+      + "To change the count until the pause ends, run this with yours: " + "kubectl
       -n " + request.namespace + " scale deployments.apps/" + request.name + " --replicas="
       + string(oldObject.?spec.?replicas.orValue(1))'
     reason: Forbidden
@@ -1759,10 +1760,10 @@ spec:
       == "" && (params.spec.held.split("/" + request.name + "@ignoreZero/", 2).size()
       == 2 || params.spec.held.split("/" + request.name + "@woken/", 2).size() ==
       2 || params.spec.held.split("/" + request.name + "@idle/", 2).size() == 2) ?
-      "If you meant to stop it, run: " + "kubectl -n " + request.namespace + " scale
-      deployments.apps/" + request.name + " --replicas=" + "0" : "To scale by hand,
-      pause it first: kubectl autoscaler pause " + variables.holder + " -n " + request.namespace
-      + " --for 2h --replicas " + string(oldObject.?spec.?replicas.orValue(1))'
+      "If you meant to stop it until someone scales it up again, run: " + "kubectl
+      -n " + request.namespace + " scale deployments.apps/" + request.name + " --replicas="
+      + "0" : "To scale by hand, pause it first: kubectl autoscaler pause " + variables.holder
+      + " -n " + request.namespace + " --for 2h --replicas " + string(oldObject.?spec.?replicas.orValue(1))'
     name: command
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -1827,9 +1828,10 @@ spec:
       + request.name + "@woken/", 2).size() == 2 || params.spec.held.split("/" + request.name
       + "@idle/", 2).size() == 2) ? "This update removes the pods of " + "Deployment
       " + request.namespace + "/" + request.name + ", but AutoScaler " + variables.holder
-      + " starts new ones if there is work. " + "To keep it at 0 for now, run: kubectl
-      autoscaler pause " + variables.holder + " -n " + request.namespace + " --for
-      2h --replicas 0" : "This update stops " + "Deployment " + request.namespace
+      + " starts new ones if there is work. " + "Leave replicas out of what you apply,
+      as docs/tasks/remove-replicas.md describes. " + "To keep it at 0 for now, run:
+      kubectl autoscaler pause " + variables.holder + " -n " + request.namespace +
+      " --for 2h --replicas 0" : "This update stops " + "Deployment " + request.namespace
       + "/" + request.name + ", and AutoScaler " + variables.holder + " does not start
       it again. " + variables.howToUndo'
   variables:
@@ -1840,8 +1842,10 @@ spec:
     name: entry
   - expression: 'variables.entry == "" ? variables.key : variables.entry'
     name: holder
-  - expression: '"If that is a mistake, run: " + "kubectl -n " + request.namespace
-      + " scale deployments.apps/" + request.name + " --replicas=" + string(oldObject.?spec.?replicas.orValue(1))'
+  - expression: '"If that is a mistake, leave replicas out of what you apply, as docs/tasks/remove-replicas.md
+      describes. " + "To restore the count after the update, run: " + "kubectl -n
+      " + request.namespace + " scale deployments.apps/" + request.name + " --replicas="
+      + string(oldObject.?spec.?replicas.orValue(1))'
     name: howToUndo
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -1912,14 +1916,16 @@ spec:
       + " scale deployments.apps/" + request.name + " --replicas=" + string(oldObject.?spec.?replicas.orValue(1))
       : "Leave replicas out of what you apply. " + variables.whoScales + ": the replica
       count stays at " + string(oldObject.?spec.?replicas.orValue(1)) + ", and the
-      rest was applied. If this deploy removes the HPA, deploy again."'
+      rest was applied. If that autoscaler is paused or this deploy removes it, run
+      this after the deploy, with your count: " + "kubectl -n " + request.namespace
+      + " scale deployments.apps/" + request.name + " --replicas=" + string(oldObject.?spec.?replicas.orValue(1))'
   variables:
   - expression: object.metadata.?labels[?"autoscale.example.com/keep-count"].orValue(
       namespaceObject.metadata.?labels[?"autoscale.example.com/keep-count"].orValue(""))
       == "true"
     name: optedIn
-  - expression: '"HPA " + params.spec.held.split("/" + request.name + "@hpa:", 2)[1].split("/",
-      2)[0] + " scales " + "Deployment " + request.namespace + "/" + request.name'
+  - expression: '"An HPA or a ScaledObject scales " + "Deployment " + request.namespace
+      + "/" + request.name'
     name: whoScales
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -2046,7 +2052,8 @@ spec:
       describes. " : "Leave nodes.size out of what you apply. ") + variables.command
       : "The AutoScaler of " + "Memcached " + request.namespace + "/" + request.name
       + " is paused: the replica count stays at " + string(oldObject.?spec.?nodes.?size.orValue(-1))
-      + ", and the rest was applied. To change it, run this with your count: " + "kubectl
+      + ", and the rest was applied. " + "Leave nodes.size out of what you apply.
+      " + "To change the count until the pause ends, run this with yours: " + "kubectl
       -n " + request.namespace + " scale memcacheds.cache.example.com/" + request.name
       + " --replicas=" + string(oldObject.?spec.?nodes.?size.orValue(-1))'
     reason: Forbidden
@@ -2073,11 +2080,11 @@ spec:
       == "" && (params.spec.held.split("/" + "Memcached.cache.example.com:" + request.name
       + "@ignoreZero/", 2).size() == 2 || params.spec.held.split("/" + "Memcached.cache.example.com:"
       + request.name + "@woken/", 2).size() == 2 || params.spec.held.split("/" + "Memcached.cache.example.com:"
-      + request.name + "@idle/", 2).size() == 2) ? "If you meant to stop it, run:
-      " + "kubectl -n " + request.namespace + " scale memcacheds.cache.example.com/"
-      + request.name + " --replicas=" + "0" : "To scale by hand, pause it first: kubectl
-      autoscaler pause " + variables.holder + " -n " + request.namespace + " --for
-      2h --replicas " + string(oldObject.?spec.?nodes.?size.orValue(-1))'
+      + request.name + "@idle/", 2).size() == 2) ? "If you meant to stop it until
+      someone scales it up again, run: " + "kubectl -n " + request.namespace + " scale
+      memcacheds.cache.example.com/" + request.name + " --replicas=" + "0" : "To scale
+      by hand, pause it first: kubectl autoscaler pause " + variables.holder + " -n
+      " + request.namespace + " --for 2h --replicas " + string(oldObject.?spec.?nodes.?size.orValue(-1))'
     name: command
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -2145,11 +2152,12 @@ spec:
       + "@woken/", 2).size() == 2 || params.spec.held.split("/" + "Memcached.cache.example.com:"
       + request.name + "@idle/", 2).size() == 2) ? "This update removes the pods of
       " + "Memcached " + request.namespace + "/" + request.name + ", but AutoScaler
-      " + variables.holder + " starts new ones if there is work. " + "To keep it at
-      0 for now, run: kubectl autoscaler pause " + variables.holder + " -n " + request.namespace
-      + " --for 2h --replicas 0" : "This update stops " + "Memcached " + request.namespace
-      + "/" + request.name + ", and AutoScaler " + variables.holder + " does not start
-      it again. " + variables.howToUndo'
+      " + variables.holder + " starts new ones if there is work. " + "Leave nodes.size
+      out of what you apply, as docs/tasks/remove-replicas.md describes. " + "To keep
+      it at 0 for now, run: kubectl autoscaler pause " + variables.holder + " -n "
+      + request.namespace + " --for 2h --replicas 0" : "This update stops " + "Memcached
+      " + request.namespace + "/" + request.name + ", and AutoScaler " + variables.holder
+      + " does not start it again. " + variables.howToUndo'
   variables:
   - expression: '"Memcached.cache.example.com:" + request.name'
     name: key
@@ -2158,8 +2166,10 @@ spec:
     name: entry
   - expression: 'variables.entry == "" ? variables.key : variables.entry'
     name: holder
-  - expression: '"If that is a mistake, run: " + "kubectl -n " + request.namespace
-      + " scale memcacheds.cache.example.com/" + request.name + " --replicas=" + string(oldObject.?spec.?nodes.?size.orValue(-1))'
+  - expression: '"If that is a mistake, leave nodes.size out of what you apply, as
+      docs/tasks/remove-replicas.md describes. " + "To restore the count after the
+      update, run: " + "kubectl -n " + request.namespace + " scale memcacheds.cache.example.com/"
+      + request.name + " --replicas=" + string(oldObject.?spec.?nodes.?size.orValue(-1))'
     name: howToUndo
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -2231,15 +2241,16 @@ spec:
       + " scale memcacheds.cache.example.com/" + request.name + " --replicas=" + string(oldObject.?spec.?nodes.?size.orValue(-1))
       : "Leave nodes.size out of what you apply. " + variables.whoScales + ": the
       replica count stays at " + string(oldObject.?spec.?nodes.?size.orValue(-1))
-      + ", and the rest was applied. If this deploy removes the HPA, deploy again."'
+      + ", and the rest was applied. If that autoscaler is paused or this deploy removes
+      it, run this after the deploy, with your count: " + "kubectl -n " + request.namespace
+      + " scale memcacheds.cache.example.com/" + request.name + " --replicas=" + string(oldObject.?spec.?nodes.?size.orValue(-1))'
   variables:
   - expression: object.metadata.?labels[?"autoscale.example.com/keep-count"].orValue(
       namespaceObject.metadata.?labels[?"autoscale.example.com/keep-count"].orValue(""))
       == "true"
     name: optedIn
-  - expression: '"HPA " + params.spec.held.split("/" + "Memcached.cache.example.com:"
-      + request.name + "@hpa:", 2)[1].split("/", 2)[0] + " scales " + "Memcached "
-      + request.namespace + "/" + request.name'
+  - expression: '"An HPA or a ScaledObject scales " + "Memcached " + request.namespace
+      + "/" + request.name'
     name: whoScales
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -2372,10 +2383,13 @@ spec:
       holds the replica count of " + variables.workload + ". To keep the AutoScaler,
       remove this HPA from what you apply. " + (object.metadata.?labels[?"app.kubernetes.io/managed-by"].orValue("")
       == "Helm" ? "If this release uses a --post-renderer, repeat the upgrade with
-      it. " : "") + "To hand the workload over, make the AutoScaler a dry run first,
-      which takes two commits with Flux: kubectl -n " + request.namespace + " patch
-      autoscalers.autoscale.example.com " + variables.holder + " --field-manager=autoscaler-cli
-      --type=merge -p ''{\"spec\":{\"dryRun\":true}}''"'
+      it. " : "") + "To hand the workload over, first deploy the AutoScaler with dryRun:
+      true. Nothing scales the workload between the two deploys. " + "Only in an emergency,
+      run: " + "kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
+      " + variables.holder + " --field-manager=autoscaler-cli --type=merge -p ''{\"spec\":{\"dryRun\":true}}''"
+      + " (this can outlast later deploys). To undo it, run: " + "kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --field-manager=autoscaler-cli
+      --type=merge -p ''{\"spec\":{\"dryRun\":null}}''"'
     reason: Forbidden
   variables:
   - expression: '[object.spec.scaleTargetRef.?apiVersion.orValue("").contains("/")
@@ -2440,12 +2454,17 @@ spec:
   validations:
   - expression: variables.taken.size() == 0
     messageExpression: '"AutoScaler " + variables.holder + " holds the replica count
-      of " + variables.workload + ", which this " + "NightlyScaler" + " targets. "
-      + (object.metadata.?labels[?"app.kubernetes.io/managed-by"].orValue("") == "Helm"
-      ? "If this release uses a --post-renderer, repeat the upgrade with it. " : "")
-      + "To hand the workload over, make the AutoScaler a dry run first, which takes
-      two commits with Flux: kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
-      " + variables.holder + " --field-manager=autoscaler-cli --type=merge -p ''{\"spec\":{\"dryRun\":true}}''"'
+      of " + variables.workload + ", which this " + "NightlyScaler" + " targets. To
+      keep the AutoScaler, remove this " + "NightlyScaler" + " from what you apply.
+      " + (object.metadata.?labels[?"app.kubernetes.io/managed-by"].orValue("") ==
+      "Helm" ? "If this release uses a --post-renderer, repeat the upgrade with it.
+      " : "") + "To hand the workload over, first deploy the AutoScaler with dryRun:
+      true. Nothing scales the workload between the two deploys. " + "Only in an emergency,
+      run: " + "kubectl -n " + request.namespace + " patch autoscalers.autoscale.example.com
+      " + variables.holder + " --field-manager=autoscaler-cli --type=merge -p ''{\"spec\":{\"dryRun\":true}}''"
+      + " (this can outlast later deploys). To undo it, run: " + "kubectl -n " + request.namespace
+      + " patch autoscalers.autoscale.example.com " + variables.holder + " --field-manager=autoscaler-cli
+      --type=merge -p ''{\"spec\":{\"dryRun\":null}}''"'
     reason: Forbidden
   variables:
   - expression: '([{"apiVersion": "apps/v1", "kind": "Deployment", "name": string(object.spec.deployment)}])
@@ -2526,12 +2545,13 @@ spec:
   validations:
   - expression: variables.returned.size() == 0
     messageExpression: '"AutoScaler " + variables.holder + " took over " + variables.workload
-      + " from this " + "NightlyScaler" + ", and stops scaling it now. " + "Delete
-      the AutoScaler, or see its status for how to keep it. " + (object.metadata.?labels[?"app.kubernetes.io/managed-by"].orValue("")
-      == "Helm" ? "If this release uses a --post-renderer, repeat the upgrade with
-      it. " : "") + "If the operator is down, nothing scales the workload until you
-      run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
-      --all"'
+      + " from this " + "NightlyScaler" + ", and stops scaling it now. " + "Remove
+      the AutoScaler from your manifests, or see its status for how to keep it. "
+      + (object.metadata.?labels[?"app.kubernetes.io/managed-by"].orValue("") == "Helm"
+      ? "If this release uses a --post-renderer, repeat the upgrade with it. " : "")
+      + "If this is applied while the operator is down, nothing scales the workload
+      until you run: " + "kubectl -n " + request.namespace + " delete scaleguards.autoscale.example.com
+      --all" + " (the operator recreates them)"'
   variables:
   - expression: '([{"apiVersion": "apps/v1", "kind": "Deployment", "name": string(object.spec.deployment)}])
       .map(t, [t.?group.orValue(t.?apiVersion.orValue("").contains("/") ? t.apiVersion.split("/",
@@ -2598,9 +2618,10 @@ spec:
   validations:
   - expression: "false"
     messageExpression: '"only the operator writes a " + request.kind.kind + ": it
-      is derived from the AutoScalers of the namespace. " + "To set the count of a
-      workload by hand, pause its AutoScaler. To free the workload, delete the AutoScaler.
-      " + "To find it, run: kubectl -n " + request.namespace + " get scalebindings"'
+      is derived from the AutoScalers of the namespace. " + "Leave it out of what
+      you apply. To free a workload, remove its AutoScaler from your manifests. "
+      + "To set a count by hand, see docs/manual-takeover.md. To find the AutoScaler,
+      run: kubectl -n " + request.namespace + " get scalebindings"'
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
