@@ -114,7 +114,8 @@ config:
   defaults: {}
   # Authorization of claims on a replica count.
   claims:
-    # Whether claiming a workload requires the verb "claim" on the ScaleBinding.
+    # Whether taking over a workload from another AutoScaler, or waiting for it, requires the verb
+    # "claim" on the ScaleBinding. The first AutoScaler of a workload never needs it.
     requirePermission: false
   # Custom admission rules for AutoScalers, written in CEL.
   rules: []

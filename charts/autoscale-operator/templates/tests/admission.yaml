@@ -1,4 +1,4 @@
-{{- /* helm test: a dry run of an AutoScaler whose MetricProfile does not exist must be
+{{- /* helm test: a dry run of an AutoScaler with an invalid schedule must be
 refused, by the webhook. Its account may create AutoScalers, and nothing else. The pod of a
 test that failed stays until the next one: with hook-failed, Helm 3 would delete it before
 helm test --logs has read its log. */ -}}
