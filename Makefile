@@ -58,7 +58,7 @@ help:
 .PHONY: demo
 demo: ## Run the operator on a real control plane. DEMO_KEEP=1 leaves it running.
 	@echo "The first run downloads or compiles etcd, Kubernetes and Prometheus. docs/reference/performance.md lists how long that takes."
-	@$(GO) build -o bin/demo ./test/demo && exec bin/demo
+	@export DEMO_STARTED=$$(date +%s); $(GO) build -o bin/demo ./test/demo && exec bin/demo
 
 ##@ Build and run
 
@@ -142,7 +142,7 @@ install-manifest: ## Render the chart as bin/install.yaml. VALUES=file, KUBE_VER
 	@$(CLUSTER) manifest --values='$(VALUES)' --kube-version='$(KUBE_VERSION)' >bin/install.yaml
 
 .PHONY: release-dry-run
-release-dry-run: ## Build and test all release files in dist/. VERSION=v0.5.0.
+release-dry-run: ## Build and test all release files in dist/. VERSION=v0.6.0.
 	@$(CLUSTER) build --tools=etcd,kube-apiserver,kubectl,helm3,helm4 >/dev/null
 	@GO='$(GO)' MAKE='$(MAKE)' hack/release.sh $(VERSION)
 	@HELM=helm3 CHART='$(CURDIR)/dist/autoscale-operator-$(VERSION:v%=%).tgz' $(GO_TEST_INTEGRATION) -count=1 ./test/suites/deploytools
@@ -183,8 +183,8 @@ test-%:
 bench-%:
 	@$(RUN_SUITES) run $@
 
-.PHONY: bench scoreboard
-bench scoreboard:
+.PHONY: bench scoreboard record-days
+bench scoreboard record-days:
 	@$(RUN_SUITES) run $@
 
 # Only a KUBECONFIG on the command line selects a cluster, since one in the environment may be a production cluster.
@@ -216,6 +216,15 @@ generate-code:
 update-kubernetes: ## Move all modules to another Kubernetes version. TO=v1.38.0.
 	@GO='$(GO)' hack/update-kubernetes.sh '$(TO)' $(WITH)
 
+# Only the command line counts, since the environment may have a DOMAIN for another purpose.
+argument = '$(if $(filter command line,$(origin $(1))),$(subst ','\'',$(value $(1))))'
+
+.PHONY: rename
+rename: ## Give a copy the API group autoscale.DOMAIN and its own module path. DOMAIN=, MODULE=.
+	@$(GO) run ./hack/rename --domain=$(call argument,DOMAIN) --module=$(call argument,MODULE)
+	@$(MAKE) generate || { echo "rename: the names have changed; to finish, run make generate again" >&2; exit 1; }
+	@echo "rename: done; review the changes, and commit them with git add --all && git commit"
+
 .PHONY: verify
 verify: ## Check that generated code, go.mod files and formatting are up to date.
 	@GO='$(GO)' MAKE='$(MAKE)' hack/verify.sh
@@ -229,4 +238,4 @@ lint: ## Run golangci-lint, which also checks the import rules in .golangci.yml.
 	@echo "lint: golangci-lint (the first run compiles it, about 4 minutes on 2 cores)"
 	@$(GO) build -modfile=hack/lint/go.mod -ldflags=-s -o bin/ github.com/golangci/golangci-lint/v2/cmd/golangci-lint
 	@bin/golangci-lint run
-	@cd test/tools/hpa && ../../../bin/golangci-lint run ./days/...
+	@cd test/suites/hpa && ../../../bin/golangci-lint run ./days/...

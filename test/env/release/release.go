@@ -6,10 +6,12 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"example.com/platform/autoscale-operator/hack/rename/names"
 	"example.com/platform/autoscale-operator/test/env/binaries"
 	"example.com/platform/autoscale-operator/test/env/filelock"
 )
@@ -41,25 +43,28 @@ func Each(t *testing.T, test func(*testing.T, Commit)) {
 }
 
 // Path returns the path of a file in the commit's sources. They are unpacked once into the shared
-// cache, because Go reuses compiled packages only at the same path.
+// cache, because Go reuses compiled packages only at the same path. They get the checkout's API group
+// and module path, in case make rename has changed those.
 func (c Commit) Path(tb testing.TB, elements ...string) string {
 	tb.Helper()
 	cache, err := binaries.CacheDir()
 	require.NoError(tb, err)
-	dir := filepath.Join(cache, "releases", string(c))
+	root, err := binaries.CheckoutRoot()
+	require.NoError(tb, err)
+	current, err := names.Read(root)
+	require.NoError(tb, err)
+	dir := filepath.Join(cache, "releases", current.Group, strings.ReplaceAll(current.Module, "/", "_"), string(c))
 	lock, err := filelock.Acquire(tb.Context(), dir+".lock", "a test", nil)
 	require.NoError(tb, err)
 	defer lock.Release() //nolint:errcheck // the kernel drops it in any case
 	if _, err := os.Stat(dir); err != nil {
-		c.unpack(tb, dir)
+		c.unpack(tb, root, dir, current)
 	}
 	return filepath.Join(dir, filepath.Join(elements...))
 }
 
-func (c Commit) unpack(tb testing.TB, dir string) {
+func (c Commit) unpack(tb testing.TB, root, dir string, current names.Names) {
 	tb.Helper()
-	root, err := binaries.CheckoutRoot()
-	require.NoError(tb, err)
 	archive, err := exec.CommandContext(tb.Context(), "git", "-C", root, "archive", string(c)).Output()
 	require.NoError(tb, err, "commit %s cannot be read from the Git history; in a shallow clone, run git fetch --unshallow", c)
 	partial := dir + ".partial"
@@ -69,6 +74,9 @@ func (c Commit) unpack(tb testing.TB, dir string) {
 	extract.Stdin = bytes.NewReader(archive)
 	output, err := extract.CombinedOutput()
 	require.NoError(tb, err, "%s", output)
+	files, err := exec.CommandContext(tb.Context(), "git", "-C", root, "ls-tree", "-r", "-z", "--name-only", string(c)).Output()
+	require.NoError(tb, err)
+	require.NoError(tb, names.Change(partial, strings.FieldsFunc(string(files), func(r rune) bool { return r == 0 }), current))
 	require.NoError(tb, os.Rename(partial, dir))
 }
 
