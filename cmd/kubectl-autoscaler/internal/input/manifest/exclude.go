@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -19,15 +20,43 @@ func (s *Source) Validate() error {
 	return nil
 }
 
-func (s *Source) excludes(folder, file string) bool {
-	inFolder, _ := filepath.Rel(folder, file) // the file was found in the folder
-	return slices.ContainsFunc(s.Exclude, func(pattern string) bool {
-		parts := segments(pattern)
-		if !strings.Contains(strings.TrimSuffix(filepath.ToSlash(pattern), "/"), "/") {
-			return matches(parts, []string{filepath.Base(file)})
+// exclusions are the parsed patterns of Exclude.
+type exclusions struct {
+	// plainPaths are kept in a set, because the pre-commit hook passes one for everything that Git ignores.
+	plainPaths map[string]bool
+	// names and paths have the segments of the other patterns, without a slash and with one.
+	names, paths [][]string
+}
+
+// quotedPattern matches a wildcard in brackets, which stands for itself.
+var quotedPattern = regexp.MustCompile(`\[([*?[])\]`)
+
+func parseExclusions(patterns []string) *exclusions {
+	e := &exclusions{plainPaths: map[string]bool{}}
+	for _, pattern := range patterns {
+		pattern = filepath.ToSlash(pattern)
+		switch {
+		case !strings.Contains(strings.TrimSuffix(pattern, "/"), "/"):
+			e.names = append(e.names, segments(pattern))
+		case strings.ContainsAny(quotedPattern.ReplaceAllString(pattern, ""), `*?[\`):
+			e.paths = append(e.paths, segments(pattern))
+		default:
+			e.plainPaths[normalize(quotedPattern.ReplaceAllString(pattern, "$1"))] = true
 		}
-		return matches(parts, segments(inFolder)) || matches(parts, segments(file))
-	})
+	}
+	return e
+}
+
+func (e *exclusions) hasPath(name string) bool {
+	return e.plainPaths[normalize(name)] || matchesAny(e.paths, segments(name))
+}
+
+func (s *Source) excludes(folder, file string) bool {
+	if s.exclusions == nil {
+		s.exclusions = parseExclusions(s.Exclude)
+	}
+	inFolder, _ := filepath.Rel(folder, file) // the file was found in the folder
+	return matchesAny(s.exclusions.names, []string{filepath.Base(file)}) || s.exclusions.hasPath(inFolder) || s.exclusions.hasPath(file)
 }
 
 // ExcludesBelow reports whether a walk of one of the folders leaves out a file.
@@ -46,8 +75,12 @@ func (s *Source) ExcludesBelow(folders []string, file string) bool {
 	return false
 }
 
-func segments(name string) []string {
-	return strings.Split(strings.Trim(path.Clean(filepath.ToSlash(name)), "/"), "/")
+func normalize(name string) string { return strings.Trim(path.Clean(filepath.ToSlash(name)), "/") }
+
+func segments(name string) []string { return strings.Split(normalize(name), "/") }
+
+func matchesAny(patterns [][]string, names []string) bool {
+	return slices.ContainsFunc(patterns, func(pattern []string) bool { return matches(pattern, names) })
 }
 
 func matches(pattern, names []string) bool {

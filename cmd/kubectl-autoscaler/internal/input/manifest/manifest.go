@@ -108,6 +108,8 @@ type Set struct {
 
 	// templated has the objects that Templated returns, under limits of their own. It may be nil.
 	templated *Set
+	// roots are all the arguments.
+	roots Roots
 	// folder is the argument that is being walked. forgives reports whether to drop an error of the current document.
 	folder   string
 	forgives func(ReadError) bool
@@ -146,6 +148,9 @@ type Source struct {
 	Exclude []string
 	// KeepsText is for a command that passes its input on.
 	KeepsText bool
+
+	// exclusions is nil until Exclude is first used.
+	exclusions *exclusions
 }
 
 // IsOptional reports whether Optional selects a kind.

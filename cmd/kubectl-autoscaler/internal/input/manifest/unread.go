@@ -3,13 +3,14 @@ package manifest
 import (
 	"bytes"
 	"io/fs"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 )
 
-// Unread is input that has an autoscaler, or may have one, but did not yield it.
+// Unread is input that has an autoscaler, or may have one, but did not yield it or was left out of a check.
 type Unread struct {
 	Position
 	Cause Cause
@@ -38,6 +39,12 @@ const (
 	ChartLacksDependency Cause = "chart-lacks-dependency"
 	// ChartAutoscalerOff: no rendering of the chart has one of its autoscalers.
 	ChartAutoscalerOff Cause = "chart-autoscaler-off"
+	// ChartNotOnServer: the chart was rendered, but left out of the server-side dry run.
+	ChartNotOnServer Cause = "chart-server"
+	// NotOnServer: the object was read, but could not be checked against the cluster.
+	NotOnServer Cause = "server"
+	// UnreadPath: it cannot be opened, or is a link to a folder outside the given paths.
+	UnreadPath Cause = "path"
 )
 
 const autoscalerKinds = `(?:(?i:HorizontalPodAutoscaler|ScaledObject)|AutoScaler)\b`
@@ -160,17 +167,37 @@ var (
 // trackOtherFormat searches a file that is neither YAML nor JSON.
 func (s *Source) trackOtherFormat(set *Set, folder, path string, entry fs.DirEntry) {
 	hasSuffix := func(suffix string) bool { return strings.HasSuffix(strings.ToLower(entry.Name()), suffix) }
-	if s.Noted == nil || !entry.Type().IsRegular() || slices.ContainsFunc(ignoredSuffixes, hasSuffix) {
+	if s.Noted == nil || slices.ContainsFunc(ignoredSuffixes, hasSuffix) {
 		return
 	}
 	inFolder, _ := filepath.Rel(folder, path) // the file was found in the folder
 	if slices.ContainsFunc(segments(inFolder), func(name string) bool { return slices.Contains(thirdPartyFolders, name) }) {
 		return
 	}
-	if info, err := entry.Info(); err != nil || info.Size() > MaxDocument || s.excludes(folder, path) {
+	if s.excludes(folder, path) {
 		return
 	}
-	if text, err := ReadFile(path); err == nil && bytes.IndexByte(text, 0) < 0 {
+	if entry.Type() == fs.ModeSymlink {
+		s.trackLink(set, path)
+		return
+	}
+	if info, err := entry.Info(); err == nil && (!info.Mode().IsRegular() || info.Size() > MaxDocument) {
+		return
+	}
+	switch text, err := ReadFile(path); {
+	case err != nil:
+		set.Unread = append(set.Unread, Unread{Position: Position{File: path}, Cause: UnreadPath, Detail: reason(err)})
+	case bytes.IndexByte(text, 0) < 0:
 		s.trackFile(set, path, text, isHelmTemplate(path, text))
+	}
+}
+
+// trackLink records a link to a folder that no walk reaches.
+func (s *Source) trackLink(set *Set, path string) {
+	if info, err := os.Stat(path); err != nil || !info.IsDir() || !s.Recursive {
+		return
+	}
+	if _, err := set.roots.Resolve(path); err != nil {
+		set.Unread = append(set.Unread, Unread{Position: Position{File: path}, Cause: UnreadPath, Detail: "a link to a folder is followed only if you pass it as an argument"})
 	}
 }

@@ -18,6 +18,7 @@ const Stdin = "-"
 // Read reads files, directories and "-". It records errors in the set and continues.
 func (s *Source) Read(paths ...string) *Set {
 	set := newSet()
+	set.roots = NewRoots(paths)
 	for _, path := range paths {
 		set.startFile()
 		switch {
