@@ -16,13 +16,21 @@ import (
 
 // checkBudget adds up the fewest pods of all the workloads that a PodDisruptionBudget selects.
 func (l *Linter) checkBudget(o *object) []Finding {
-	var budget policyv1.PodDisruptionBudgetSpec
-	if err := decode.Into(o.Object.Object["spec"], &budget); err != nil || o.LacksPatches {
+	selector := budgetSelector(o)
+	if selector == nil || o.LacksPatches {
 		return nil
+	}
+	candidates := l.candidatesFor(o, selector)
+	selected := selectedAmong(candidates, selector)
+	var budget policyv1.PodDisruptionBudgetSpec
+	if err := decode.Into(o.Object.Object["spec"], &budget); err != nil {
+		return l.skipBudget(o, selected, "it cannot be decoded, so the budget was not checked: "+err.Error())
+	}
+	if len(candidates) > maxCopies {
+		return l.skipBudget(o, selected, fmt.Sprintf("it may select more than %d workloads, so the budget was not checked", maxCopies))
 	}
 	var owner *autoscaler
 	total := 0
-	selected := l.selectedBy(o, budget.Selector)
 	for _, ref := range selected {
 		pods, a := l.fewestPods(o, ref)
 		if pods == unknownCount {
@@ -42,6 +50,16 @@ func (l *Linter) checkBudget(o *object) []Finding {
 	field, fix := budgetFix(&budget, total)
 	message := fmt.Sprintf("no pod may be evicted while %s is at its minimum of %d, which blocks every drain of their nodes; %s", describe(owner.Document), owner.minimum, fix)
 	return []Finding{{Check: BlocksDrains, Autoscaler: owner.Document, Document: o.Document, Field: field, Message: message, Related: owner.Document}}
+}
+
+// skipBudget notes a budget that cannot be checked, if it concerns an autoscaler.
+func (l *Linter) skipBudget(o *object, selected []reference, message string) []Finding {
+	for _, ref := range selected {
+		if _, owner := l.fewestPods(o, ref); owner != nil {
+			return []Finding{{Autoscaler: owner.Document, Document: o.Document, Field: "spec", Message: message}}
+		}
+	}
+	return nil
 }
 
 // quotedCount returns the field that has a number of pods as a string, or "".
@@ -84,15 +102,25 @@ func AllowsEviction(budget *policyv1.PodDisruptionBudgetSpec, pods int) bool {
 	return err != nil || needed < pods
 }
 
-// selectedBy returns the workloads whose pods a budget selects. It looks beyond the budget's group only if that has no
-// workloads.
-func (l *Linter) selectedBy(budget *object, written *metav1.LabelSelector) []reference {
-	selector, err := metav1.LabelSelectorAsSelector(written)
-	if err != nil || written == nil || selector.Empty() && budget.Object.GetAPIVersion() == "policy/v1beta1" {
+// budgetSelector returns nil if a budget's selector is invalid or selects nothing.
+func budgetSelector(budget *object) labels.Selector {
+	var spec struct {
+		Selector *metav1.LabelSelector `json:"selector"`
+	}
+	if decode.Into(budget.Object.Object["spec"], &spec) != nil || spec.Selector == nil {
 		return nil
 	}
+	selector, err := metav1.LabelSelectorAsSelector(spec.Selector)
+	if err != nil || (selector.Empty() && budget.Object.GetAPIVersion() == "policy/v1beta1") {
+		return nil
+	}
+	return selector
+}
+
+// selectedAmong returns the workloads whose pods match, among the first maxCopies candidates.
+func selectedAmong(candidates []*target, selector labels.Selector) []reference {
 	var selected []reference
-	for _, w := range l.candidatesFor(budget, selector) {
+	for _, w := range candidates[:min(len(candidates), maxCopies)] {
 		if selector.Matches(w.podLabels) && !slices.Contains(selected, w.reference()) {
 			selected = append(selected, w.reference())
 		}
@@ -100,7 +128,8 @@ func (l *Linter) selectedBy(budget *object, written *metav1.LabelSelector) []ref
 	return selected
 }
 
-// candidatesFor returns the workloads that have the selector's rarest label, or none if even those are too many.
+// candidatesFor returns the workloads that have the selector's rarest label. It looks beyond the budget's group only
+// if that has no workloads.
 func (l *Linter) candidatesFor(budget *object, selector labels.Selector) []*target {
 	where, candidates := budget.group, l.byLabel.within(budget.group, budget.namespace, label{})
 	if len(candidates) == 0 {
@@ -113,9 +142,6 @@ func (l *Linter) candidatesFor(budget *object, selector labels.Selector) []*targ
 				candidates = found
 			}
 		}
-	}
-	if len(candidates) > maxCopies {
-		return nil
 	}
 	return candidates
 }

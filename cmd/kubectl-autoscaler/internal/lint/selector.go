@@ -18,7 +18,7 @@ func (l *Linter) checkSelector(a *autoscaler) []Finding {
 	}
 	w := a.copies[0]
 	selector := w.selector()
-	for _, other := range l.candidatesFor(w.object, selector) {
+	for _, other := range l.neighborsOf(w, selector) {
 		if !w.mayRunNextTo(other) || !selector.Matches(other.podLabels) {
 			continue
 		}
@@ -34,6 +34,14 @@ func (l *Linter) checkSelector(a *autoscaler) []Finding {
 			f.inDoubt()
 		}
 		return []Finding{f}
+	}
+	return nil
+}
+
+// neighborsOf returns the workloads whose pods the selector of w may match, or none if they are too many to compare.
+func (l *Linter) neighborsOf(w *target, selector labels.Selector) []*target {
+	if candidates := l.candidatesFor(w.object, selector); len(candidates) <= maxCopies {
+		return candidates
 	}
 	return nil
 }
