@@ -1,5 +1,5 @@
-// Command validate is kubectl autoscaler validate without the rest of the plugin, so that make demo does not compile
-// the commands and libraries that it does not use.
+// Command validate is kubectl autoscaler validate without the rest of the plugin. The pre-commit hook and the GitHub
+// Action build it from source.
 package main
 
 import (
@@ -7,6 +7,9 @@ import (
 	"os"
 	"os/signal"
 	"syscall"
+
+	"github.com/go-logr/logr"
+	ctrllog "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/command/validate"
@@ -19,6 +22,8 @@ func main() {
 }
 
 func execute() int {
+	// The command prints its own errors.
+	ctrllog.SetLogger(logr.Discard())
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	streams := cli.Streams{In: os.Stdin, Out: os.Stdout, Err: os.Stderr}

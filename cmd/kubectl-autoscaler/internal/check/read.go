@@ -53,7 +53,7 @@ func (r *repository) read(ctx context.Context, o *Options, stdin io.Reader) (*co
 	admitted = slices.DeleteFunc(admitted, func(d *manifest.Document) bool { return !r.keep(d.Object.GetAPIVersion(), d.Object.GetKind()) })
 
 	source.Ours = func(apiVersion, kind string) bool {
-		return isOurs(apiVersion, kind) || lint.IsAutoscaler(apiVersion, kind)
+		return isOurs(apiVersion, kind) || lint.IsAutoscaler(apiVersion, kind) || (o.Server && r.isForeignAutoscaler(apiVersion, kind))
 	}
 	survey := kustomize.Survey{Related: options.Related, IsPartial: true, Earlier: builds, Others: fromCharts}
 	survey.LackingRequests = func(documents []*manifest.Document) map[string]bool {

@@ -66,8 +66,9 @@ func (o *Options) Run(ctx context.Context, streams cli.Streams) (*Report, error)
 	if len(items)+len(files.surveyed) == 0 && !selector.Empty() {
 		return nil, fmt.Errorf("no object to check has the labels %s", selector)
 	}
+	var foreign []*item
 	if o.Server {
-		err = o.checkOnServer(ctx, r, items)
+		foreign, err = o.checkOnServer(ctx, r, files, items)
 	}
 	faults := slices.DeleteFunc(r.linter.Run(), func(f lint.Finding) bool { return isLeftOut(f.Document) })
 	for _, d := range files.surveyed {
@@ -76,7 +77,7 @@ func (o *Options) Run(ctx context.Context, streams cli.Streams) (*Report, error)
 	}
 	compared, uncompared := r.linter.Coverage()
 	markUnscaled(items, slices.Concat(compared, uncompared))
-	report := newReport(files, r.addFaults(items, faults))
+	report := newReport(files, slices.Concat(r.addFaults(items, faults), foreign))
 	report.addCoverage(files.set, slices.DeleteFunc(compared, isLeftOut), slices.DeleteFunc(uncompared, isLeftOut))
 	return report, err
 }

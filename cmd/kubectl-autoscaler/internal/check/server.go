@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -22,6 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/manifest"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/kube"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/lint"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
@@ -39,44 +41,62 @@ func (w *warningCollector) HandleWarningHeader(code int, _, text string) {
 type server struct {
 	client   client.Client
 	warnings *warningCollector
-	// autoScalers are those of the namespaces that have been listed.
+	host     string
+	// autoScalers are those of the namespaces that have been listed, and listErrors says why a list has failed.
 	autoScalers map[string][]v1alpha1.AutoScaler
+	listErrors  map[string]error
+	// connErr is set once a dry run has not reached the server, so that the others do not wait for it too.
+	connErr error
+	// unchecked is what was left out without failing the command.
+	unchecked []manifest.Unread
 }
 
-// checkOnServer dry-runs each of the operator's objects. It returns an error if some could not be checked.
-func (o *Options) checkOnServer(ctx context.Context, r *repository, items []*item) error {
+// checkOnServer adds the cluster's findings to the items, and what it leaves out to the files' unread input. It returns
+// the items of other projects' autoscalers, and an error if some of the operator's objects could not be checked.
+func (o *Options) checkOnServer(ctx context.Context, r *repository, files *contents, items []*item) ([]*item, error) {
 	config, err := o.Kube.RESTConfig()
 	if err != nil {
-		return err
+		return nil, err
 	}
-	s := &server{warnings: &warningCollector{}, autoScalers: map[string][]v1alpha1.AutoScaler{}}
+	s := &server{warnings: &warningCollector{}, host: config.Host, autoScalers: map[string][]v1alpha1.AutoScaler{}, listErrors: map[string]error{}}
 	config.WarningHandler = s.warnings
 	if s.client, err = kube.NewClient(config); err != nil {
-		return err
+		return nil, err
 	}
+	err = s.checkAdmitted(ctx, r, items)
+	var foreign []*item
+	// Admission's view lacks the output of a kustomization that has none of the operator's kinds.
+	for _, d := range files.surveyed {
+		switch {
+		case d.Rendering().Chart != "":
+			s.unchecked = append(s.unchecked, manifest.Unread{Position: manifest.Position{File: d.Origin.Generator}, Cause: manifest.ChartNotOnServer})
+		case r.isForeignAutoscaler(d.Object.GetAPIVersion(), d.Object.GetKind()):
+			foreign = append(foreign, s.checkForeign(ctx, r, d))
+		}
+	}
+	files.set.Unread = append(files.set.Unread, s.unchecked...)
+	return foreign, cmp.Or(err, ctx.Err())
+}
+
+func (s *server) skip(i *item, why string) {
+	s.unchecked = append(s.unchecked, manifest.Unread{Position: i.Position, Cause: manifest.NotOnServer, Detail: i.name + ": " + why})
+}
+
+// checkAdmitted dry-runs each of the operator's objects, and looks for the AutoScalers of the workloads.
+func (s *server) checkAdmitted(ctx context.Context, r *repository, items []*item) error {
 	var failed []error
-	var connErr error
 	for _, i := range items {
-		if i.Rendering().Chart != "" {
-			continue // the name and the namespace of its release are only guessed
-		}
-		if i.unmatched != nil && connErr == nil {
+		switch {
+		case i.Rendering().Chart != "": // the name and the namespace of its release are only guessed
+		case i.unmatched != nil:
 			s.checkReplicas(ctx, r.linter, i)
-		}
-		if i.kind == nil || i.hasPlaceholder { // another group, or what is already reported
-			continue
-		}
-		err := connErr
-		if err == nil {
-			err = s.dryRun(ctx, r, i)
-		}
-		if err == nil {
-			continue
-		}
-		i.addFinding(LevelNote, RuleServer, "", "the server-side dry run failed: "+err.Error())
-		failed = append(failed, fmt.Errorf("%s: %s: dry run at %s: %w", i.Position, i.name, config.Host, err))
-		if unreachable := new(url.Error); errors.As(err, &unreachable) {
-			connErr = err
+		case i.hasPlaceholder:
+			s.skip(i, "it contains a variable")
+		case i.kind != nil:
+			if err := s.dryRun(ctx, r, i); err != nil {
+				i.addFinding(LevelNote, RuleServer, "", "the server-side dry run failed: "+err.Error())
+				failed = append(failed, fmt.Errorf("%s: %s: dry run at %s: %w", i.Position, i.name, s.host, err))
+			}
 		}
 	}
 	if len(failed) > 1 {
@@ -92,10 +112,18 @@ func (s *server) checkReplicas(ctx context.Context, linter *lint.Linter, i *item
 	all, listed := s.autoScalers[id.namespace]
 	if !listed {
 		var list v1alpha1.AutoScalerList
-		if err := s.client.List(ctx, &list, client.InNamespace(id.namespace)); err != nil {
+		err := s.connErr
+		if err == nil {
+			err = s.client.List(ctx, &list, client.InNamespace(id.namespace))
+		}
+		if err != nil {
+			s.listErrors[id.namespace] = err
 			i.addFinding(LevelNote, RuleServer, d.kind.ReplicasField(), "whether an AutoScaler owns this count is unknown: "+err.Error())
 		}
 		all, s.autoScalers[id.namespace] = list.Items, list.Items
+	}
+	if err := s.listErrors[id.namespace]; err != nil {
+		s.skip(i, err.Error())
 	}
 	for n := range all {
 		if a := &all[n]; !a.Spec.DryRun && targetOf(a) == id && linter.ResetsCount(a, d.Document) {
@@ -112,7 +140,6 @@ func (s *server) dryRun(ctx context.Context, r *repository, i *item) error {
 	if len(content.IsPathSegmentName(u.GetName())) > 0 {
 		return nil // the name is invalid in a URL, and already reported
 	}
-	s.warnings.messages = nil
 	verbs, err := s.apply(ctx, u)
 	switch {
 	case meta.IsNoMatchError(err):
@@ -136,6 +163,15 @@ func (s *server) dryRun(ctx context.Context, r *repository, i *item) error {
 
 // apply sends the requests of kubectl apply and returns the verbs that they need.
 func (s *server) apply(ctx context.Context, u *unstructured.Unstructured) (verbs []string, err error) {
+	s.warnings.messages = nil
+	if s.connErr != nil {
+		return nil, s.connErr
+	}
+	defer func() {
+		if errors.As(err, new(*url.Error)) {
+			s.connErr = err
+		}
+	}()
 	if u.GetName() == "" {
 		return []string{"create"}, s.create(ctx, u)
 	}

@@ -13,10 +13,12 @@ import (
 	"testing"
 	"time"
 
+	"github.com/go-logr/logr"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"helm.sh/helm/v4/pkg/chart/v2/loader"
 	chartutil "helm.sh/helm/v4/pkg/chart/v2/util"
+	ctrllog "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/chart"
@@ -25,6 +27,7 @@ import (
 
 func TestMain(m *testing.M) {
 	helm.ServeIfChild()
+	ctrllog.SetLogger(logr.Discard())
 	os.Exit(m.Run())
 }
 
@@ -43,8 +46,10 @@ func templateIf(condition, text string) string {
 func withNameValue(text string) string { return edited(text, "name: web", "name: {{ .Values.name }} ") }
 
 const (
-	appTemplate = "web/templates/app.yaml"
-	hpaTemplate = "web/templates/hpa.yaml"
+	appTemplate   = "web/templates/app.yaml"
+	hpaTemplate   = "web/templates/hpa.yaml"
+	notesTemplate = "web/templates/NOTES.txt"
+	endlessLoop   = "{{ range 1000000000000 }}{{ end }}"
 	// countFault is the one fault of webChart.
 	countFault = appTemplate + ":5 sets-replicas [web/values.yaml]; "
 )
@@ -83,6 +88,8 @@ func TestRenderCharts(t *testing.T) {
 	defer server.Close()
 	const off, fails = "name: web\nscaled: false\n", "0/0, chart-fails web/Chart.yaml"
 	const skipped = hpaTemplate + ":0 note []; "
+	const optionalWeb = "{name: web, version: 1.0.0, repository: 'file://../web', condition: web.enabled}"
+	const unset, testPod = "{{ .Values.ingress.host }}", "apiVersion: v1\nkind: Pod\nmetadata:\n  annotations:\n    helm.sh/hook: test\n  name: "
 	cases := map[string]struct {
 		files tree
 		want  string
@@ -126,7 +133,28 @@ func TestRenderCharts(t *testing.T) {
 			tree{"web/values.yaml": off, "all/Chart.yaml": chartNamed("all", "{name: web, alias: shop, version: 1.0.0, repository: 'file://../web'}"), "all/values.yaml": "shop: {scaled: true}"},
 			appTemplate + ":5 sets-replicas [all/values.yaml]; 1/1",
 		},
-		"includes a subchart": {tree{hpaTemplate: "", "web/charts/a/Chart.yaml": chartNamed("a"), "web/charts/a/templates/hpa.yaml": webHPA}, countFault + "1/1"},
+		"checks a disabled dependency on its own": {tree{"all/Chart.yaml": chartNamed("all", optionalWeb), "all/values.yaml": "web: {enabled: false}"}, countFault + "1/1"},
+		"checks one that its parent's parent disables": {
+			tree{
+				"shop/Chart.yaml": chartNamed("shop", optionalWeb), "all/values.yaml": "shop: {web: {enabled: false}}",
+				"all/Chart.yaml": chartNamed("all", "{name: shop, version: 1.0.0, repository: 'file://../shop'}"),
+			},
+			countFault + "1/1",
+		},
+		"names the autoscaler of a disabled subchart": {
+			tree{
+				"web/Chart.yaml": chartNamed("web", "{name: a, version: 1.0.0, condition: a.enabled}"), "web/values.yaml": "{name: web, scaled: true, a: {enabled: false}}",
+				"web/charts/a/Chart.yaml": chartNamed("a"), "web/charts/a/templates/hpa.yaml": webHPA,
+			},
+			countFault + "1/1, chart-autoscaler-off web/Chart.yaml",
+		},
+		"does without notes that do not render": {tree{notesTemplate: unset}, countFault + "1/1"},
+		"does without a helper of the notes":    {tree{notesTemplate: `{{ template "url" . }}`, "web/templates/_url.tpl": `{{ define "url" }}` + unset + "{{ end }}"}, countFault + "1/1"},
+		"does without the notes of a subchart":  {tree{"web/charts/a/Chart.yaml": chartNamed("a"), "web/charts/a/templates/NOTES.txt": unset}, countFault + "1/1"},
+		"does without tests that do not render": {tree{"web/templates/tests/a.yaml": unset, "web/templates/b.yaml": testPod + unset, "web/templates/c.yaml": testPod + `{{ "[" }}`}, countFault + "1/1"},
+		"needs a workload in a test's file":     {tree{appTemplate: joined(counted, testPod+unset)}, skipped + fails},
+		"respects notes that reject the values": {tree{notesTemplate: `{{ fail "no" }}`, "web/templates/tests/a.yaml": unset}, skipped + fails},
+		"includes a subchart":                   {tree{hpaTemplate: "", "web/charts/a/Chart.yaml": chartNamed("a"), "web/charts/a/templates/hpa.yaml": webHPA}, countFault + "1/1"},
 		"downloads nothing": {
 			tree{"web/Chart.yaml": chartNamed("web", "{name: db, repository: '"+server.URL+"'}"), "web/values.schema.json": `{"$ref": "` + server.URL + `"}`},
 			countFault + "1/1, chart-lacks-dependency web/Chart.yaml",
@@ -173,14 +201,35 @@ func TestRenderCharts(t *testing.T) {
 	})
 }
 
+func TestChartOutput(t *testing.T) {
+	t.Run("has one error for a count in a loop, and each workload in JSON", func(t *testing.T) {
+		enter(t, webChart, tree{hpaTemplate: "", appTemplate: `{{ range list "a" "b" "c" }}` + edited(joined("\n", counted, webHPA), "web", "{{ . }} ") + "{{ end }}"})
+		args := []string{".", "--render-charts", "--checks-as-errors"}
+		lines := linesOf(t, args...)
+		require.Len(t, lines, 2)
+		assert.Regexp(t, `app.yaml:7:3: error: Deployment default/a: .* also sets the count of Deployment default/b, Deployment default/c`, lines[0])
+		assert.Contains(t, lines[1], ": 1 error,")
+		_, report := reported(t, "", args...)
+		assert.Len(t, report.Findings, 3)
+	})
+	t.Run("says where to turn an autoscaler on", func(t *testing.T) {
+		const values = "ci/hpa-values.yaml"
+		off := tree{"web/values.yaml": "name: web"}
+		enter(t, webChart, off)
+		assert.Contains(t, linesOf(t, ".", "--render-charts")[0], "turn it on in the chart's "+values)
+		enter(t, webChart, off, tree{"web/" + values: "scaled: true"})
+		assert.Contains(t, linesOf(t, ".", "--render-charts")[0], "[sets-replicas]")
+	})
+}
+
 func TestChartLinks(t *testing.T) {
 	links := map[string]string{"a": "values-a.yaml", "b": "templates/more.yaml", "c": "files", "d": ".helmignore"}
-	trees := []tree{{"outside": "name: secret"}, below("given/inside", webChart), {"given/_shared.tpl": ""}}
+	trees := []tree{{"given-x/outside": "name: secret"}, below("given/inside", webChart), {"given/_shared.tpl": ""}}
 	for folder := range links {
 		trees = append(trees, below("given/"+folder, webChart))
 	}
 	enter(t, trees...)
-	outside, err := filepath.Abs("outside")
+	outside, err := filepath.Abs("given-x/outside") // its path begins with that of the given folder
 	require.NoError(t, err)
 	for folder, link := range links {
 		require.NoError(t, os.Symlink(outside, filepath.Join("given", folder, "web", link)))
@@ -199,7 +248,7 @@ func TestChartLimits(t *testing.T) {
 	defaults := chart.DefaultLimits
 	t.Cleanup(func() { chart.DefaultLimits = defaults })
 	t.Run("stop a template that grows, and not the next chart", func(t *testing.T) {
-		chart.DefaultLimits = chart.Limits{Time: time.Minute, Memory: 64 << 20, Output: 1 << 16}
+		chart.DefaultLimits = chart.Limits{CPU: time.Minute, Timeout: time.Hour, Memory: 64 << 20, Output: 1 << 16}
 		enter(t, below("a", webChart), below("b", webChart), below("c", webChart), tree{
 			"a/" + appTemplate: `{{ $s := "x" }}{{ range until 30 }}{{ $s = cat $s $s }}{{ end }}`, "b/" + appTemplate: `{{ repeat 100000 "x" }}`,
 		})
@@ -211,9 +260,38 @@ func TestChartLimits(t *testing.T) {
 	})
 	t.Run("stop a template that loops", func(t *testing.T) {
 		chart.DefaultLimits = defaults
-		chart.DefaultLimits.Time = 20 * time.Millisecond
-		enter(t, webChart, tree{appTemplate: "{{ range 1000000000000 }}{{ end }}"})
-		assert.Contains(t, linesOf(t, ".", "--render-charts")[0], "1 chart that did not render: web/Chart.yaml (rendering takes more than 20ms)")
+		chart.DefaultLimits.CPU = 20 * time.Millisecond
+		enter(t, webChart, tree{appTemplate: endlessLoop})
+		assert.Contains(t, linesOf(t, ".", "--render-charts")[0], "1 chart that did not render: web/Chart.yaml (rendering takes more than 20ms of CPU time)")
+	})
+	t.Run("leave the other values files checked or named", func(t *testing.T) {
+		chart.DefaultLimits = defaults
+		chart.DefaultLimits.Output = 1 << 16
+		enter(t, webChart, tree{
+			"web/templates/large.yaml": templateIf("not .Values.small", `{{ repeat 100000 "x" }}`),
+			"web/values-a.yaml":        "small: true", "web/values-b.yaml": "small: false", "web/values-c.yaml": "small: false",
+		})
+		code, report := reported(t, "", ".", "--render-charts", "--checks-as-errors")
+		assert.Equal(t, cli.ExitFound, code)
+		require.Len(t, report.Unread, 3)
+		assert.Contains(t, report.Unread[1].Detail, "values-b.yaml: the output is larger")
+		assert.Contains(t, report.Unread[2].Detail, "values-c.yaml: it was not tried")
+	})
+	t.Run("name a template that crashes the renderer", func(t *testing.T) {
+		chart.DefaultLimits = defaults
+		enter(t, webChart, tree{appTemplate: `{{ repeat 281000000000000 "x" }}`})
+		code, report := reported(t, "", ".", "--render-charts", "--checks-as-errors")
+		assert.Equal(t, cli.ExitOK, code)
+		require.Len(t, report.Unread, 1)
+		assert.Contains(t, report.Unread[0].Detail, "the renderer crashed")
+	})
+	t.Run("fail the command if the time runs out before the CPU time does", func(t *testing.T) {
+		chart.DefaultLimits = defaults
+		chart.DefaultLimits.Timeout = time.Millisecond
+		enter(t, webChart, tree{appTemplate: endlessLoop})
+		code, _, errs := run(t, "", ".", "--render-charts")
+		assert.Equal(t, cli.ExitError, code)
+		assert.Contains(t, errs, "Chart.yaml: the renderer did not finish within 1ms")
 	})
 }
 

@@ -46,7 +46,8 @@ rendering is checked on its own. Other files that are not manifests are skipped.
 says how many autoscalers were checked against their workload, and what was not checked.
 
 A MetricProfile or workload that is missing from the files causes a note, not a failure.
---complete treats it as nonexistent, and --server adds a server-side dry run.
+--complete treats it as nonexistent, and --server adds a server-side dry run. An HPA or a
+ScaledObject fails that only if an AutoScaler in the cluster holds its workload.
 
 Exit status: 0 if nothing would be rejected, 1 if something would, 2 if a file cannot be read
 or the command failed.`
@@ -113,9 +114,9 @@ func (o *options) flags(c *cobra.Command) {
 	o.Selector.AddFlag(f, "objects to report on")
 	f.StringVar(&o.Config, "config", "", "Helm values of the operator's chart, or its configuration file, for the platform's limits, defaults, rules, endpoints, kinds and replica managers. Without it, the built-in limits and managers apply, and any endpoint or kind is accepted.")
 	f.BoolVar(&o.Complete, "complete", false, "Assume that only the given objects exist, so that a missing MetricProfile or workload is a warning.")
-	f.BoolVar(&o.RenderCharts, "render-charts", false, fmt.Sprintf("Render the Helm charts in the folders, with their default values and with each values file alongside them. Nothing is downloaded. A rendering may use %s and %d MiB of memory.", chart.DefaultLimits.Time, chart.DefaultLimits.Memory>>20))
+	f.BoolVar(&o.RenderCharts, "render-charts", false, fmt.Sprintf("Render the Helm charts in the folders, with their default values and with each values file alongside them. Nothing is downloaded. A rendering may use %s of CPU time and %d MiB of memory.", chart.DefaultLimits.CPU, chart.DefaultLimits.Memory>>20))
 	f.BoolVar(&o.showsSkipped, "show-skipped", false, "List all input that was skipped or not checked, instead of only counting it.")
-	f.BoolVar(&o.Server, "server", false, "Also run a server-side dry run. Nothing is stored.")
+	f.BoolVar(&o.Server, "server", false, "Also run a server-side dry run of the autoscalers and MetricProfiles, except those of charts. Nothing is stored.")
 	f.BoolVar(&o.strict, "warnings-as-errors", false, "Exit with status 1 if there are warnings.")
 	f.BoolVar(&o.failsOnChecks, "checks-as-errors", false, "Exit with status 1 if a named check, such as sets-replicas, has a finding. Other notes and warnings still pass.")
 	f.StringVarP(&o.output, "output", "o", "text", "Output format: text, json, github (GitHub Actions annotations) or sarif (2.1.0).")

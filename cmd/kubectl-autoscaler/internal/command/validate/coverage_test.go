@@ -97,6 +97,15 @@ func TestCoverage(t *testing.T) {
 		assert.Contains(t, lines[0], "3 files skipped: 0 errors, 0 warnings, 0 notes")
 		assert.Regexp(t, `(?s)the variable \$\{N\}.*is remote.*skipped: ci.yaml`, strings.Join(linesOf(t, ".", "--show-skipped"), "\n"))
 	})
+	t.Run("names a link to a folder that is not read", func(t *testing.T) {
+		enter(t, below("repo/a", oneFile(webHPA, uncounted)), below("repo-x", oneFile(webHPA, uncounted)))
+		require.NoError(t, os.Symlink("a", "repo/inside"))
+		require.NoError(t, os.Symlink("../repo-x", "repo/outside"))
+		for argument, want := range map[string]string{"-R": "1/1, path repo/outside", "repo/outside": "2/2", "--exclude=outside": "1/1"} {
+			_, report := reported(t, "", "repo", argument)
+			assert.Equal(t, want, coverageOf(report), argument)
+		}
+	})
 	t.Run("shows a broken object next to an autoscaler", func(t *testing.T) {
 		enter(t, oneFile(webHPA, uncounted, budgetWith("x: [")))
 		assert.Contains(t, linesOf(t, ".")[0], "this was skipped: invalid YAML")
@@ -151,6 +160,18 @@ func TestUnreadAdvice(t *testing.T) {
 			assert.Regexp(t, "note: .*spec."+field+": .*remove the quotes", linesOf(t, ".", "--checks-as-errors", "--warnings-as-errors")[0])
 		})
 	}
+	t.Run("notes a budget that cannot be decoded", func(t *testing.T) {
+		enter(t, oneFile(webHPA, uncounted, budgetWith("minAvailable: 0.5")))
+		assert.Regexp(t, "note: .*cannot be decoded, so the budget was not checked", linesOf(t, ".", "--checks-as-errors")[0])
+	})
+	t.Run("notes a budget for too many workloads", func(t *testing.T) {
+		objects := []string{webHPA, uncounted, budgetWith("maxUnavailable: 0")}
+		for n := range 100 {
+			objects = append(objects, edited(uncounted, "name: web", fmt.Sprint("name: web-", n)))
+		}
+		enter(t, oneFile(objects...))
+		assert.Regexp(t, "note: .*more than 100 workloads, so the budget was not checked", linesOf(t, ".", "--checks-as-errors")[0])
+	})
 	t.Run("suggests audit for Terraform, and no flag that is already on", func(t *testing.T) {
 		enter(t, tree{"a/hpa.tf": `resource "kubernetes_horizontal_pod_autoscaler_v2" "web" {}`})
 		text := strings.Join(linesOf(t, "."), "\n")

@@ -48,7 +48,8 @@ func (o *options) writeText(out io.Writer, r *check.Report) error {
 	color := cli.NewColor(out)
 	levels := map[check.Level]func(string) string{check.LevelError: color.Red, check.LevelWarning: color.Yellow, check.LevelNote: color.Faint}
 	var b strings.Builder
-	for _, f := range o.shown(r) {
+	findings := mergeCounts(o.shown(r))
+	for _, f := range findings {
 		if strings.HasPrefix(strings.TrimSpace(f.Position.File), "::") {
 			b.WriteString("./") // GitHub Actions would take the line for a command
 		}
@@ -66,7 +67,7 @@ func (o *options) writeText(out io.Writer, r *check.Report) error {
 	for _, g := range gapsOf(r) {
 		fmt.Fprintln(&b, color.Yellow(g.String()))
 	}
-	fmt.Fprintln(&b, o.summary(r))
+	fmt.Fprintln(&b, summary(r, findings))
 	_, err := io.WriteString(out, b.String())
 	return err
 }
@@ -204,7 +205,8 @@ func (o *options) writeGitHub(out io.Writer, r *check.Report) error {
 	var b strings.Builder
 	roots := checkouts{}
 	commands := map[check.Level]string{check.LevelError: "error", check.LevelWarning: "warning", check.LevelNote: "notice"}
-	for _, f := range o.shown(r) {
+	findings := mergeCounts(o.shown(r))
+	for _, f := range findings {
 		fmt.Fprintf(&b, "::%s file=%s", commands[f.Level], commandProperty.Replace(roots.relative(f.Position.File)))
 		if f.Position.Line > 0 {
 			fmt.Fprintf(&b, ",line=%d,col=%d", f.Position.Line, f.Position.Column)
@@ -218,7 +220,7 @@ func (o *options) writeGitHub(out io.Writer, r *check.Report) error {
 	for _, g := range gapsOf(r) {
 		fmt.Fprintf(&b, "::notice::%s\n", commandText.Replace(g.String()))
 	}
-	fmt.Fprintln(&b, o.summary(r))
+	fmt.Fprintln(&b, summary(r, findings))
 	_, err := io.WriteString(out, b.String())
 	return err
 }

@@ -89,7 +89,7 @@ func (o *options) invocation(r *check.Report) sarifInvocation {
 	for _, g := range gapsOf(r) {
 		all = append(all, sarifNotification{check.LevelWarning, plainText(g.String())})
 	}
-	return sarifInvocation{ExecutionSuccessful: true, Notifications: append(all, sarifNotification{check.LevelNote, plainText(o.summary(r))})}
+	return sarifInvocation{ExecutionSuccessful: true, Notifications: append(all, sarifNotification{check.LevelNote, plainText(summary(r, o.shown(r)))})}
 }
 
 func (o *options) writeSARIF(out io.Writer, r *check.Report) error {

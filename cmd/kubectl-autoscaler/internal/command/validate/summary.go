@@ -29,11 +29,14 @@ var (
 		{manifest.UnreadChart, "chart", "", "add --render-charts"},
 		{manifest.ChartFails, "chart", " that did not render", fmt.Sprintf(pipeOutput, "your helm template command")},
 		{manifest.ChartLacksDependency, "chart", " with a missing dependency", "run helm dependency build first"},
-		{manifest.ChartAutoscalerOff, "chart", " with an autoscaler that no values file turns on", "if you use it, " + fmt.Sprintf(pipeOutput, "your helm template command")},
+		{manifest.ChartAutoscalerOff, "chart", " with an autoscaler that no values file turns on", "if you use it, turn it on in the chart's ci/hpa-values.yaml"},
+		{manifest.ChartNotOnServer, "chart", " against the cluster", fmt.Sprintf(pipeOutput, "your helm template command") + ", with --server and the release's --namespace"},
+		{manifest.NotOnServer, "object", " against the cluster", "correct the cause, or run kubectl apply --dry-run=server on what you deploy"},
 		{manifest.UnreadRelease, "Helm release", "", runAudit},
 		{manifest.UnreadKustomization, "kustomization", " that did not render", fmt.Sprintf(pipeOutput, "kubectl kustomize")},
 		{manifest.UnreadValues, "file", " with autoscaling settings for a chart or an operator", runAudit},
 		{manifest.UnreadFile, "file", " with an autoscaler that cannot be read", "correct it, " + fmt.Sprintf(pipeOutput, "the tool that renders it") + ", or " + runAudit},
+		{manifest.UnreadPath, "path", " that could not be searched", "if it has no manifests, leave it out with --exclude"},
 	}
 )
 
@@ -43,9 +46,9 @@ type gap struct {
 	items []manifest.Unread
 }
 
-// distinct returns the first item of each thing that the noun counts. A file may have several autoscalers or releases.
+// distinct returns the first item of each thing that the noun counts. A file may have several objects or releases.
 func (g gap) distinct() []manifest.Unread {
-	if g.gapKind == uncompared || g.cause == manifest.UnreadRelease {
+	if g.gapKind == uncompared || g.cause == manifest.UnreadRelease || g.cause == manifest.NotOnServer {
 		return g.items
 	}
 	seen := map[string]bool{}
@@ -117,7 +120,7 @@ func (o *options) listSkipped(r *check.Report) string {
 }
 
 // summary counts the findings as they are shown.
-func (o *options) summary(r *check.Report) string {
+func summary(r *check.Report, findings []check.Finding) string {
 	read := fmt.Sprintf("%s checked in %s, %d of other kinds", human.Count(r.Checked, "object"), human.Count(r.Files, "file"), r.Ignored)
 	if r.Rendered > 0 {
 		read += ", " + human.Count(r.Rendered, "kustomization") + " rendered"
@@ -128,7 +131,7 @@ func (o *options) summary(r *check.Report) string {
 	if len(r.SkippedFiles) > 0 {
 		read += ", " + human.Count(len(r.SkippedFiles), "file") + " skipped"
 	}
-	shown := check.Report{Findings: o.shown(r)}
+	shown := check.Report{Findings: findings}
 	text := fmt.Sprintf("%s: %s, %s, %s", read,
 		human.Count(shown.Count(check.LevelError), "error"), human.Count(shown.Count(check.LevelWarning), "warning"), human.Count(shown.Count(check.LevelNote), "note"))
 	if len(r.Accepted) > 0 {

@@ -8,6 +8,7 @@ package chart
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -18,6 +19,10 @@ import (
 
 // maxObjects bounds the memory for all renderings together.
 const maxObjects = 2 * manifest.MaxObjects
+
+// maxExceeded is how many renderings of a chart may exceed a limit. One may be due to its values, but after two the
+// others would probably do the same.
+const maxExceeded = 2
 
 // Skip lists each chart that may have an autoscaler as unread, instead of its files.
 func Skip(set *manifest.Set) {
@@ -63,24 +68,21 @@ type outcome struct {
 }
 
 // Render returns the objects of each rendering that has an autoscaler, and the number of charts that rendered. It
-// removes their templates from set, and adds what remains unread.
+// removes their templates from set, and adds what remains unread. It fails if the machine keeps a chart from rendering.
 func (r *Renderer) Render(ctx context.Context, set *manifest.Set) (documents []*manifest.Document, charts int, err error) {
 	defer r.child.stop()
 	var outcomes []*outcome
-	isDependency, covered := map[string]bool{}, map[string]bool{}
 	for _, c := range find(set) {
-		o := r.renderChart(ctx, c)
-		if err := ctx.Err(); err != nil {
+		o, err := r.renderChart(ctx, c)
+		if err := cmp.Or(ctx.Err(), err); err != nil {
 			return nil, 0, err
-		}
-		for _, dir := range o.used {
-			isDependency[dir] = true
 		}
 		outcomes = append(outcomes, o)
 	}
+	isStandalone := standalone(outcomes)
+	covered := map[string]bool{}
 	for _, o := range outcomes {
-		// A dependency is deployed with its parent's values, unless it has values files of its own.
-		if !isDependency[o.dir] || len(o.values) > 0 {
+		if isStandalone[o] {
 			documents, set.Unread = append(documents, o.documents...), append(set.Unread, o.unread()...)
 		}
 		if o.isRendered {
@@ -96,24 +98,56 @@ func (r *Renderer) Render(ctx context.Context, set *manifest.Set) (documents []*
 	return documents, charts, nil
 }
 
-func (r *Renderer) renderChart(ctx context.Context, c *chart) *outcome {
-	o := &outcome{chart: c, identities: identities{}, yielded: map[string]bool{}}
-	for _, values := range slices.Concat([]string{""}, c.values) {
-		response, err := r.renderWith(ctx, c, values)
-		if err != nil {
-			// The other values would probably run into the same limit.
-			o.namesAutoscaler = true
-			o.fail(values, err.Error())
-			break
+// standalone says which charts are checked on their own. A dependency that such a chart enables is deployed with that
+// chart's values instead, unless it has values files of its own.
+func standalone(outcomes []*outcome) map[*outcome]bool {
+	parents := map[string][]*outcome{}
+	for _, o := range outcomes {
+		for _, dir := range o.used {
+			parents[dir] = append(parents[dir], o)
 		}
-		r.addResponse(o, values, response)
 	}
-	return o
+	isStandalone := map[*outcome]bool{}
+	// The recursion ends, because the charts of a cycle do not load.
+	var decide func(o *outcome) bool
+	decide = func(o *outcome) bool {
+		if _, isDecided := isStandalone[o]; !isDecided {
+			isStandalone[o] = len(o.values) > 0 || !slices.ContainsFunc(parents[o.dir], decide)
+		}
+		return isStandalone[o]
+	}
+	for _, o := range outcomes {
+		decide(o)
+	}
+	return isStandalone
+}
+
+func (r *Renderer) renderChart(ctx context.Context, c *chart) (*outcome, error) {
+	o := &outcome{chart: c, identities: identities{}, yielded: map[string]bool{}}
+	exceeded := 0
+	for _, values := range slices.Concat([]string{""}, c.values) {
+		if exceeded == maxExceeded {
+			o.addFailure(values, "it was not tried, because other renderings have exceeded a limit")
+			continue
+		}
+		response, err := r.renderWith(ctx, c, values)
+		switch {
+		case err == nil:
+			r.addResponse(o, values, response)
+		case errors.As(err, new(limitError)):
+			exceeded++
+			o.namesAutoscaler = true
+			o.addFailure(values, err.Error())
+		default:
+			return nil, fmt.Errorf("%s: %w", c.position(), err)
+		}
+	}
+	return o, nil
 }
 
 func (r *Renderer) renderWith(ctx context.Context, c *chart, values string) (*Response, error) {
 	if r.objects > maxObjects {
-		return nil, fmt.Errorf("the charts have more than %d objects, so pass fewer at once", maxObjects)
+		return nil, limitError(fmt.Sprintf("the charts have more than %d objects, so pass fewer at once", maxObjects))
 	}
 	return r.child.render(ctx, Request{Dir: c.dir, Values: values, Namespace: cmp.Or(r.Namespace, unknownNamespace), Roots: r.Roots, Limits: r.Limits})
 }
@@ -130,6 +164,12 @@ func (r *Renderer) addResponse(o *outcome, values string, response *Response) {
 			o.expected = append(o.expected, t.Path)
 		}
 	}
+	for _, path := range response.Disabled {
+		if !r.Source.ExcludesBelow(r.Roots, path) {
+			o.namesAutoscaler = true
+			o.expected = append(o.expected, path)
+		}
+	}
 	if response.Error != "" {
 		o.namesAutoscaler = o.namesAutoscaler || isUnknown
 		o.fail(values, response.Error)
@@ -143,9 +183,12 @@ func (r *Renderer) addResponse(o *outcome, values string, response *Response) {
 // fail records an error once, however many values files run into it.
 func (o *outcome) fail(values, message string) {
 	message = strings.Join(strings.Fields(message), " ")
-	if slices.ContainsFunc(o.failures, func(u manifest.Unread) bool { return strings.HasSuffix(u.Detail, message) }) {
-		return
+	if !slices.ContainsFunc(o.failures, func(u manifest.Unread) bool { return strings.HasSuffix(u.Detail, message) }) {
+		o.addFailure(values, message)
 	}
+}
+
+func (o *outcome) addFailure(values, message string) {
 	if values != "" {
 		message = "with " + values + ": " + message
 	}

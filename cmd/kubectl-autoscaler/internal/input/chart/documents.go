@@ -36,6 +36,7 @@ func (r *Renderer) read(o *outcome, values string, templates []Template) []*mani
 		text := separatorPattern.ReplaceAll(bytes.TrimRight(t.Output, " \t"), []byte("---\n"))
 		set := r.Source.ReadText(t.Path, untaggedPattern.ReplaceAll(text, []byte("${1}unknown")))
 		switch {
+		case t.IsTest: // its errors hide nothing that is deployed
 		case len(set.Errors) > 0:
 			o.namesAutoscaler = true
 			o.fail(values, fmt.Sprintf("the output of %s: %s", cmp.Or(t.Name, t.Path), set.Errors[0].Message))

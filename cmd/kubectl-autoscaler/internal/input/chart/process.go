@@ -1,12 +1,15 @@
 package chart
 
 import (
+	"bytes"
+	"cmp"
 	"context"
 	"encoding/gob"
-	"errors"
 	"fmt"
 	"os"
 	"os/exec"
+	"regexp"
+	"strings"
 	"time"
 )
 
@@ -15,19 +18,20 @@ const ChildArgument = "--serve-chart-renderings"
 
 // The child exits with one of these when a rendering exceeds its limits.
 const (
-	ExitTime   = 10
+	ExitCPU    = 10
 	ExitMemory = 11
 	ExitOutput = 12
 )
 
 // Limits apply to each rendering. The sizes are in bytes.
 type Limits struct {
-	Time           time.Duration
+	// CPU stops a template that loops, however busy the machine is. Timeout is elapsed time, and fails the command.
+	CPU, Timeout   time.Duration
 	Memory, Output uint64
 }
 
 // DefaultLimits are the documented ones.
-var DefaultLimits = Limits{Time: 5 * time.Second, Memory: 512 << 20, Output: 16 << 20}
+var DefaultLimits = Limits{CPU: 10 * time.Second, Timeout: 2 * time.Minute, Memory: 512 << 20, Output: 16 << 20}
 
 // Request asks the child for one rendering.
 type Request struct {
@@ -45,7 +49,9 @@ type Response struct {
 	Templates []Template
 	// Missing has the names of the enabled dependencies that were not found, and Used the folders of those that were.
 	Missing, Used []string
-	Error         string
+	// Disabled has the paths of the autoscalers' templates in the subcharts that the values turn off.
+	Disabled []string
+	Error    string
 }
 
 // Template is a file of a chart or of a dependency, and what it has rendered.
@@ -56,6 +62,8 @@ type Template struct {
 	// IsPartial is true if it only defines text for other templates.
 	IsPartial       bool
 	NamesAutoscaler bool
+	// IsTest is true if only helm test creates its objects.
+	IsTest bool
 	// CountLine is the line that writes spec.replicas, or 0 if that is unknown.
 	CountLine int
 	// LooksUpCount is true if it copies the live count, which is not available here.
@@ -68,6 +76,8 @@ type child struct {
 	command   *exec.Cmd
 	requests  *gob.Encoder
 	responses *gob.Decoder
+	// stderr has the report of a crash. It may be read once the child has been stopped.
+	stderr *bytes.Buffer
 }
 
 func (c *child) start(ctx context.Context) error {
@@ -77,6 +87,8 @@ func (c *child) start(ctx context.Context) error {
 	}
 	command := exec.CommandContext(ctx, binary, ChildArgument) //nolint:gosec // this binary
 	command.Env = []string{}
+	stderr := &bytes.Buffer{}
+	command.Stderr = stderr
 	in, err := command.StdinPipe()
 	if err != nil {
 		return err
@@ -88,7 +100,7 @@ func (c *child) start(ctx context.Context) error {
 	if err := command.Start(); err != nil {
 		return err
 	}
-	*c = child{command, gob.NewEncoder(in), gob.NewDecoder(out)}
+	*c = child{command, gob.NewEncoder(in), gob.NewDecoder(out), stderr}
 	return nil
 }
 
@@ -100,26 +112,50 @@ func (c *child) stop() {
 	}
 }
 
-// render returns an error if the child did not survive the request.
+// limitError means that a chart needs more than a rendering may use, so another run would end the same way.
+type limitError string
+
+func (e limitError) Error() string { return string(e) }
+
+// render returns an error if the child did not survive the request. Only a limitError is caused by the chart.
 func (c *child) render(ctx context.Context, request Request) (*Response, error) {
 	if c.command == nil {
 		if err := c.start(ctx); err != nil {
 			return nil, fmt.Errorf("start the renderer: %w", err)
 		}
 	}
+	command := c.command
+	// The parent keeps the time, because a child that gets no CPU cannot.
+	timeout := time.AfterFunc(request.Limits.Timeout, func() { _ = command.Process.Kill() }) // it may have exited
 	var response Response
-	if c.requests.Encode(request) == nil && c.responses.Decode(&response) == nil {
+	hasResponded := c.requests.Encode(request) == nil && c.responses.Decode(&response) == nil
+	isInTime := timeout.Stop()
+	if hasResponded && isInTime {
 		return &response, nil
 	}
-	command := c.command
 	c.stop()
-	switch limits := request.Limits; command.ProcessState.ExitCode() {
-	case ExitTime:
-		return nil, fmt.Errorf("rendering takes more than %s", limits.Time)
-	case ExitMemory:
-		return nil, fmt.Errorf("rendering needs more than %d MiB of memory", limits.Memory>>20)
-	case ExitOutput:
-		return nil, fmt.Errorf("the output is larger than %d MiB", limits.Output>>20)
+	if !isInTime {
+		return nil, fmt.Errorf("the renderer did not finish within %s; try again when the machine is less busy", request.Limits.Timeout)
 	}
-	return nil, errors.New("the renderer crashed, probably for lack of memory")
+	return nil, explainExit(command.ProcessState, c.stderr.String(), request.Limits)
+}
+
+// exhaustedPattern matches the crashes of Go's runtime that a template can cause.
+var exhaustedPattern = regexp.MustCompile(`(?m)^fatal error: .*(stack overflow|out of memory|cannot allocate memory)`)
+
+func explainExit(state *os.ProcessState, stderr string, limits Limits) error {
+	switch state.ExitCode() {
+	case ExitCPU:
+		return limitError(fmt.Sprintf("rendering takes more than %s of CPU time", limits.CPU))
+	case ExitMemory:
+		return limitError(fmt.Sprintf("rendering needs more than %d MiB of memory", limits.Memory>>20))
+	case ExitOutput:
+		return limitError(fmt.Sprintf("the output is larger than %d MiB", limits.Output>>20))
+	}
+	if exhaustedPattern.MatchString(stderr) {
+		return limitError("the renderer crashed, probably for lack of memory")
+	}
+	firstLine, _, _ := strings.Cut(stderr, "\n")
+	return fmt.Errorf("the renderer ended unexpectedly (%s); check that the machine has %d MiB of memory to spare, and try again",
+		cmp.Or(firstLine, state.String()), limits.Memory>>20)
 }

@@ -22,48 +22,21 @@ import (
 
 // disk loads charts. It replaces Helm's own walk, which follows links to anywhere.
 type disk struct {
-	roots []string
-	// paths has the file or the archive of each template, and used the folders of the dependencies.
+	roots manifest.Roots
+	// paths has the file or the archive of each template.
 	paths map[*common.File]string
-	used  []string
+	// dependencies has the folder or the archive of each dependency by its first file, because Helm copies the chart itself.
+	dependencies map[*common.File]string
 	// open has the real paths of the folders that are being read, to detect cycles.
 	open map[string]bool
 }
 
 func newDisk(roots []string) *disk {
-	d := &disk{paths: map[*common.File]string{}, open: map[string]bool{}}
-	for _, root := range roots {
-		if resolved, err := realPath(root); err == nil {
-			d.roots = append(d.roots, resolved)
-		}
-	}
-	return d
-}
-
-func realPath(name string) (string, error) {
-	absolute, err := filepath.Abs(name)
-	if err != nil {
-		return "", err
-	}
-	return filepath.EvalSymlinks(absolute)
-}
-
-// resolve returns the real path of a file or folder that may be read.
-func (d *disk) resolve(name string) (string, error) {
-	resolved, err := realPath(name)
-	if err != nil {
-		return "", err
-	}
-	for _, root := range d.roots {
-		if inside, err := filepath.Rel(root, resolved); err == nil && filepath.IsLocal(inside) {
-			return resolved, nil
-		}
-	}
-	return "", fmt.Errorf("%s leads outside the given paths", name)
+	return &disk{roots: manifest.NewRoots(roots), paths: map[*common.File]string{}, dependencies: map[*common.File]string{}, open: map[string]bool{}}
 }
 
 func (d *disk) read(name string) ([]byte, error) {
-	resolved, err := d.resolve(name)
+	resolved, err := d.roots.Resolve(name)
 	if err != nil {
 		return nil, err
 	}
@@ -72,7 +45,7 @@ func (d *disk) read(name string) ([]byte, error) {
 
 // enter lists a folder, and calls visit for each entry.
 func (d *disk) enter(dir string, visit func(name string) error) error {
-	resolved, err := d.resolve(dir)
+	resolved, err := d.roots.Resolve(dir)
 	if err != nil {
 		return err
 	}
@@ -135,7 +108,7 @@ func (d *disk) addLocalDependencies(c *helmchart.Chart, dir string, depth int) e
 		if !filepath.IsAbs(folder) {
 			folder = filepath.Join(dir, folder)
 		}
-		if _, err := d.resolve(folder); err != nil || hasDependency(c, wanted.Name) {
+		if _, err := d.roots.Resolve(folder); err != nil || hasDependency(c, wanted.Name) {
 			continue
 		}
 		if err := d.addDependency(c, folder, depth); err != nil {
@@ -160,7 +133,7 @@ func (d *disk) addDependency(parent *helmchart.Chart, name string, depth int) (e
 	}
 	if err == nil {
 		parent.AddDependency(c)
-		d.used = append(d.used, name)
+		d.dependencies[c.Raw[0]] = name
 	}
 	return err
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"path"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -35,18 +36,18 @@ func render(ctx context.Context, request chart.Request) (response *chart.Respons
 	if err != nil {
 		return &chart.Response{Error: err.Error()}
 	}
-	// Most deploys are upgrades, but some charts reject one without the Secrets of the installed release.
-	release := common.ReleaseOptions{Name: strings.ToLower(c.Name()), Namespace: request.Namespace, Revision: 2, IsUpgrade: true}
-	outputs, err := execute(ctx, c, values, release)
-	if err != nil {
-		release.Revision, release.IsUpgrade, release.IsInstall = 1, false, true
-		outputs, err = execute(ctx, c, values, release)
+	outputs, err := executeRelease(ctx, c, values, request.Namespace)
+	for err != nil && removeUndeployed(c, err) {
+		outputs, err = executeRelease(ctx, c, values, request.Namespace)
 	}
 	if err != nil {
 		response.Error = err.Error()
 	}
-	response.Used = d.used
+	response.Disabled = d.disabledAutoscalers(c, request.Dir)
 	for _, part := range withDependencies(c) {
+		if name, found := d.dependencies[part.Raw[0]]; found {
+			response.Used = append(response.Used, name)
+		}
 		response.Templates = append(response.Templates, d.describeTemplates(part, outputs)...)
 		for _, wanted := range part.Metadata.Dependencies {
 			if !hasDependency(part, wanted.Name) {
@@ -76,6 +77,35 @@ func (d *disk) loadRelease(request chart.Request) (*helmchart.Chart, common.Valu
 		return nil, nil, err
 	}
 	return c, values, chartutil.ProcessDependencies(c, values)
+}
+
+// disabledAutoscalers returns the templates of autoscalers in the folder charts that the release lacks. A disabled
+// dependency elsewhere is checked on its own.
+func (d *disk) disabledAutoscalers(c *helmchart.Chart, dir string) []string {
+	isEnabled := map[*common.File]bool{}
+	for _, part := range withDependencies(c) {
+		for _, file := range part.Templates {
+			isEnabled[file] = true
+		}
+	}
+	subcharts := filepath.Join(dir, "charts") + string(filepath.Separator)
+	var disabled []string
+	for file, name := range d.paths {
+		if !isEnabled[file] && strings.HasPrefix(name, subcharts) && manifest.DefinesAutoscaler(file.Data) && !isPartial(file) && !isNotes(file) {
+			disabled = append(disabled, name)
+		}
+	}
+	return disabled
+}
+
+func executeRelease(ctx context.Context, c *helmchart.Chart, values common.Values, namespace string) (map[string]string, error) {
+	// Most deploys are upgrades, but some charts reject one without the Secrets of the installed release.
+	release := common.ReleaseOptions{Name: strings.ToLower(c.Name()), Namespace: namespace, Revision: 2, IsUpgrade: true}
+	if outputs, err := execute(ctx, c, values, release); err == nil {
+		return outputs, nil
+	}
+	release.Revision, release.IsUpgrade, release.IsInstall = 1, false, true
+	return execute(ctx, c, values, release)
 }
 
 // servedKinds are assumed to be in the cluster, because charts often render them only if they are.
@@ -132,12 +162,12 @@ func (d *disk) describeTemplates(c *helmchart.Chart, outputs map[string]string) 
 	hasLookupHelper := slices.ContainsFunc(c.Templates, func(t *common.File) bool { return isPartial(t) && lookupPattern.Match(t.Data) })
 	var all []chart.Template
 	for _, file := range c.Templates {
-		if strings.HasSuffix(file.Name, "NOTES.txt") {
+		if isNotes(file) {
 			continue
 		}
 		name := path.Join(c.ChartFullPath(), file.Name)
 		t := chart.Template{
-			Path: d.paths[file], Output: []byte(outputs[name]), IsPartial: isPartial(file), NamesAutoscaler: manifest.DefinesAutoscaler(file.Data),
+			Path: d.paths[file], Output: []byte(outputs[name]), IsPartial: isPartial(file), IsTest: isTest(file), NamesAutoscaler: manifest.DefinesAutoscaler(file.Data),
 			LooksUpCount: lookupPattern.Match(file.Data) || hasLookupHelper && namedCountPattern.Match(file.Data),
 		}
 		if isArchive(t.Path) {
@@ -153,11 +183,15 @@ func (d *disk) describeTemplates(c *helmchart.Chart, outputs map[string]string) 
 // indirectPattern matches the ways in which other text than a template's own lines gets into a spec.
 var indirectPattern = regexp.MustCompile(`(?m)indent 2\b|\bdefine |^ {0,2}\{\{-? *(include|template|tpl|toYaml) [^|\n]*$`)
 
+var loopPattern = regexp.MustCompile(`\{\{-?\s*range\s`)
+
 // countLine returns the line of a template that has written the count, or 0 if another may have.
 func countLine(source, output []byte) int {
 	key := []byte("\n  replicas:")
 	before, _, found := bytes.Cut(source, key)
-	if !found || bytes.Count(source, []byte("replicas:")) != 1 || bytes.Count(output, key) != 1 || indirectPattern.Match(source) {
+	written := bytes.Count(output, key)
+	explainsOutput := written == 1 || (written > 1 && loopPattern.Match(before))
+	if !found || bytes.Count(source, []byte("replicas:")) != 1 || !explainsOutput || indirectPattern.Match(source) {
 		return 0
 	}
 	return 2 + bytes.Count(before, []byte("\n"))
