@@ -14,7 +14,7 @@ import (
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/installation"
 )
 
-// Admission has the operator's checks. They are passed in because they take long to compile.
+// Admission has the operator's checks. They are passed in because package check imports this one.
 type Admission struct {
 	// Defaults parses the operator's configuration.
 	Defaults func(*installation.Installation) (v1alpha1.Defaults, v1alpha1.Limits, error)
@@ -36,8 +36,7 @@ func (f *PlatformFlags) AddFlags(flags *pflag.FlagSet) {
 
 var labelMatcher = regexp.MustCompile(`^([a-zA-Z_][a-zA-Z0-9_]*)=(.+)$`)
 
-// Read returns the operator's defaults and the chart's profiles, with the changes of the flags. Without admission, the
-// built-in defaults apply.
+// Read returns the operator's defaults and the chart's profiles, with the changes of the flags.
 func (f *PlatformFlags) Read(ctx context.Context, admission *Admission) (*decode.Platform, error) {
 	in, err := installation.Read(f.config)
 	if err != nil {
@@ -53,11 +52,10 @@ func (f *PlatformFlags) Read(ctx context.Context, admission *Admission) (*decode
 		}
 		in.Profiles.LabelMatchers[parts[1]] = strings.Trim(parts[2], `"`)
 	}
-	p := &decode.Platform{Limits: v1alpha1.DefaultLimits, Validate: func(any) field.ErrorList { return nil }}
-	if p.ChartProfiles, err = in.ChartProfiles(); err != nil || admission == nil {
-		return p, err
+	p := &decode.Platform{Validate: func(obj any) field.ErrorList { return admission.Validate(ctx, obj) }}
+	if p.ChartProfiles, err = in.ChartProfiles(); err != nil {
+		return nil, err
 	}
-	p.Validate = func(obj any) field.ErrorList { return admission.Validate(ctx, obj) }
 	p.Defaults, p.Limits, err = admission.Defaults(in)
 	return p, err
 }
