@@ -29,6 +29,8 @@ var errDiscovery = errors.New("discovery failed")
 type kedaAPI struct {
 	meta.RESTMapper
 	forbidBank, failDiscovery atomic.Bool
+	// notInstalled hides the kind from discovery. With uninstalled, only discovery still remembers it.
+	notInstalled, uninstalled atomic.Bool
 	discoveries               atomic.Int32
 	// version overrides the version in the configuration.
 	version string
@@ -37,6 +39,9 @@ type kedaAPI struct {
 
 func (a *kedaAPI) RESTMapping(kind schema.GroupKind, versions ...string) (*meta.RESTMapping, error) {
 	a.discoveries.Add(1)
+	if a.notInstalled.Load() {
+		return nil, &meta.NoKindMatchError{}
+	}
 	if a.failDiscovery.Load() {
 		return nil, errDiscovery
 	}
@@ -51,6 +56,8 @@ func (a *kedaAPI) RESTMappings(kind schema.GroupKind, versions ...string) ([]*me
 func (a *kedaAPI) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Content-Type", "application/json")
 	switch namespace := r.PathValue("namespace"); {
+	case a.uninstalled.Load():
+		w.WriteHeader(http.StatusNotFound)
 	case namespace == "bank" && a.forbidBank.Load():
 		w.WriteHeader(http.StatusForbidden)
 	case r.URL.Query().Has("sendInitialEvents"):
@@ -154,4 +161,25 @@ func TestAVersionThatIsNotServedIsLoggedWithTheOneThatIs(t *testing.T) {
 	api := kedaAPI{version: "v2"}
 	api.start(t)
 	api.awaitLog(t, `correct their version.*"configured".*v2.*"served".*v1alpha1`)
+}
+
+func TestOptionalKind(t *testing.T) {
+	t.Run("is found once it is installed", func(t *testing.T) {
+		var api kedaAPI
+		api.notInstalled.Store(true)
+		m := api.start(t)
+		require.Eventually(t, func() bool { _, absent := m.syncedCache(m.kinds[0]); return absent }, time.Minute, time.Millisecond)
+		require.NoError(t, m.Find(t.Context(), "shop", "web"))
+
+		api.notInstalled.Store(false)
+		awaitCache(t, m, true)
+		assert.ErrorContains(t, m.Find(t.Context(), "shop", "web"), "shop-scaler")
+	})
+	t.Run("has an empty cache once it is uninstalled", func(t *testing.T) {
+		var api kedaAPI
+		api.uninstalled.Store(true)
+		m := api.start(t)
+		awaitCache(t, m, true)
+		assert.NoError(t, m.Find(t.Context(), "shop", "web"))
+	})
 }

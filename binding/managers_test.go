@@ -191,7 +191,32 @@ func TestACanceledLookupIsAnError(t *testing.T) {
 	assert.Zero(t, m.reported.Len(), "the object is not logged as invalid")
 }
 
+func TestSimilarNames(t *testing.T) {
+	t.Run("are other workloads", func(t *testing.T) {
+		m := newManagers(t, nil, hpa("a", "web-2"), hpa("b", "my-web"), hpa("web", "we"), manager("ScaledObject", "web", "web-2"))
+		assert.NoError(t, m.Find(t.Context(), "shop", "web"))
+		assert.NoError(t, m.FindLive(t.Context(), "shop", "web"))
+	})
+	t.Run("are other kinds, which may own pods", func(t *testing.T) {
+		assert.False(t, (&ManagerError{Resource: hpaResource, CreatedBy: `ScaledObjectSet "web"`}).IsDeletable())
+	})
+}
+
 func TestFindLive(t *testing.T) {
+	t.Run("reads every page", func(t *testing.T) {
+		m := newManagers(t, nil, hpa("a", "web"), manager("ScaledObject", "b", "worker"))
+		m.options.Live = interceptor.NewClient(m.options.Live.(client.WithWatch), interceptor.Funcs{
+			List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
+				if new(client.ListOptions).ApplyOptions(opts).Continue == "" {
+					list.SetContinue("second")
+					return nil
+				}
+				return c.List(ctx, list)
+			},
+		})
+		assert.ErrorContains(t, m.FindLive(t.Context(), "shop", "web"), `HorizontalPodAutoscaler "a"`)
+		assert.ErrorContains(t, m.FindLive(t.Context(), "shop", "worker"), `ScaledObject "b"`)
+	})
 	t.Run("skips a forbidden kind only if a release's roles lack it", func(t *testing.T) {
 		forbidden := apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("no role"))
 		m := newManagers(t, map[string]error{"RolloutList": forbidden, "DatadogPodAutoscalerList": forbidden})

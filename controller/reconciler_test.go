@@ -37,6 +37,8 @@ type fixture struct {
 	// need is the count that the metric calls for.
 	need       int32
 	subscribed bool
+	// awaitsSamples is set until the first sample has arrived.
+	awaitsSamples bool
 }
 
 func (f *fixture) Subscribe(prometheus.Subscriber, time.Duration, []kubemetrics.Query) {
@@ -46,6 +48,9 @@ func (f *fixture) Subscribe(prometheus.Subscriber, time.Duration, []kubemetrics.
 func (f *fixture) Unsubscribe(prometheus.Subscriber) { f.subscribed = false }
 
 func (f *fixture) Samples(_ prometheus.Subscriber, now time.Time) ([]scaling.Sample, time.Time, bool) {
+	if f.awaitsSamples {
+		return []scaling.Sample{{Reason: v1alpha1.ReasonAwaitingSamples}}, time.Time{}, false
+	}
 	return []scaling.Sample{{Value: float64(f.need), Validity: scaling.Valid, At: now}}, now, true
 }
 
@@ -122,6 +127,41 @@ func TestReconcile(t *testing.T) {
 		f := managing(t)
 		assert.Equal(t, 5, f.countAfter(time.Second))
 		assert.Empty(t, f.Writes())
+	})
+	t.Run("starts the window over for a recreated AutoScaler", func(t *testing.T) {
+		f := managing(t)
+		f.need = 2
+		for range 3 {
+			require.Equal(t, 5, f.countAfter(15*time.Second))
+		}
+		f.Remove(f.scaler)
+		f.scaler.UID, f.scaler.Status = "b", v1alpha1.AutoScalerStatus{}
+		f.Put(f.scaler)
+		for range 3 {
+			assert.Equal(t, 5, f.countAfter(15*time.Second))
+		}
+		for range 3 {
+			f.countAfter(15 * time.Second)
+		}
+		assert.Less(t, f.countAfter(0), 5, "its own window has passed")
+	})
+	t.Run("keeps nothing of a deleted AutoScaler", func(t *testing.T) {
+		f := managing(t)
+		f.Remove(f.scaler)
+		f.countAfter(time.Second)
+		assert.Empty(t, f.reconciler.states.byName)
+		assert.False(t, f.subscribed)
+	})
+	t.Run("drops the status of a workload that was recreated while no operator ran", func(t *testing.T) {
+		f := managing(t)
+		f.Remove(f.deployment)
+		f.deployment.UID = "new"
+		f.Put(f.deployment)
+		f.restart()
+		f.awaitsSamples = true
+		f.countAfter(time.Second)
+		assert.Equal(t, f.deployment.UID, f.scaler.Status.TargetUID)
+		assert.Equal(t, v1alpha1.ReasonAwaitingSamples, condition.Find(&f.scaler.Status, v1alpha1.ConditionReady).Reason)
 	})
 	t.Run("backs off from a writer that keeps coming back", func(t *testing.T) {
 		f := managing(t)

@@ -142,4 +142,5 @@ func TestCache(t *testing.T) {
 
 func TestChanged(t *testing.T) {
 	assert.True(t, cache.Changed(view(t, cache, "spec: {pool: {size: 0}}").Object, view(t, cache, "{}").Object), "a removed count is no 0")
+	assert.True(t, cache.Changed(view(t, cache, "metadata: {uid: old}").Object, view(t, cache, "metadata: {uid: new}").Object), "it was recreated while the watch was down")
 }

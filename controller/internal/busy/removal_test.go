@@ -50,3 +50,18 @@ func TestAStatefulSetThatRollsDuringAScaleDown(t *testing.T) {
 		})
 	}
 }
+
+func TestReportRemoved(t *testing.T) {
+	t.Run("does not blame a scale-down for the pods of a deleted workload", func(t *testing.T) {
+		var events notes
+		s, p := &State{}, &Protector{Events: &events, CountRemoved: func(string, int) {}}
+		f := &count.Facts{Now: noon, AutoScaler: &v1alpha1.AutoScaler{}, Target: target.Target{UID: "old", Replicas: 3}}
+		pods := Pods{Set: &scaling.PodSet{}}
+		s.WriteSent(f, pods, &scaling.Decision{Replicas: 2, Busy: &scaling.BusyDecision{Pods: []string{"a"}}})
+		s.WriteSucceeded()
+		f.Target.UID = "new"
+
+		assert.False(t, p.ReportRemoved(s, f, pods))
+		assert.Empty(t, events)
+	})
+}

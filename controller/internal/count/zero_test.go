@@ -55,6 +55,7 @@ func TestWhoseZero(t *testing.T) {
 		"the status of another workload does not count": {[]fact{wasBound, isReplaced, statusIdle, statusRunning}, ZeroUnclaimed},
 		"the status of an observer does not count":      {[]fact{sameWorkload, statusStopped, statusRunning}, ZeroUnclaimed},
 		"it was running behind the guard":               {[]fact{wasGuarded, mayIdle, byHelm}, ZeroStopped},
+		"the guard of another workload does not count":  {[]fact{wasGuarded, isReplaced}, ZeroUnclaimed},
 		"it was running during a pause":                 {[]fact{wasBound, statusRunning}, ZeroStopped},
 		"the pause has an end":                          {[]fact{wasGuarded, timedPause, mayIdle}, ZeroIdle},
 		"that end needs a minimum of 0":                 {[]fact{wasGuarded, timedPause}, ZeroStopped},
@@ -65,6 +66,7 @@ func TestWhoseZero(t *testing.T) {
 		"it takes any other for a stop":                 {[]fact{ignoresZero}, ZeroStopped},
 		"startIdle adopts a 0 at the takeover":          {[]fact{startsIdle}, ZeroIdle},
 		"it does so after it has yielded":               {[]fact{startsIdle, confirmed, func(e *fixture) { e.Stored.Yielded = true }}, ZeroIdle},
+		"it does so for a recreated workload":           {[]fact{startsIdle, confirmed, isReplaced}, ZeroIdle},
 		"it adopts none later":                          {[]fact{startsIdle, confirmed}, ZeroStopped},
 		"it adopts none when it has lost its binding":   {[]fact{startsIdle, wasBound}, ZeroStopped},
 	}.run(t, func(e *fixture) ZeroKind { atZero(e); return e.WhoseZero(e.Stored) })
@@ -81,6 +83,7 @@ func TestIsStopped(t *testing.T) {
 		"holds if a deploy has repeated that":     {[]fact{atZero, ignored, byHelm, cameThroughScale}, true},
 		"does not hold for a 0 of unknown origin": {[]fact{atZero}, false},
 		"does not hold for a running workload":    {[]fact{markedStopped}, false},
+		"does not hold for a recreated workload":  {[]fact{atZero, wasGuarded, func(e *fixture) { e.Target.Object.SetUID("new") }}, false},
 		"does not hold without a count":           {[]fact{atZero, hasNoCount, markedStopped}, false},
 	}.run(t, func(e *fixture) bool { return IsStopped(e.Target.Object, e.Stored.Binding, e.Claim.ScaledToZero) })
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/scaling"
 )
 
@@ -34,6 +35,8 @@ func TestLackOfPods(t *testing.T) {
 			if tc.pods == nil {
 				in.Metrics.InspectionFailure = "forbidden"
 			}
+			in.Target.UID, in.Target.Object = "old", &workload.Workload{Kind: workload.Deployment}
+			s.SeeTarget(in.Target, in.Now)
 			for ; in.Now.Sub(noon).Minutes() < tc.minutes; in.Now = in.Now.Add(15 * time.Second) {
 				require.Empty(t, s.Observe(in).Reason, "after %s", in.Now.Sub(noon))
 			}
@@ -41,6 +44,10 @@ func TestLackOfPods(t *testing.T) {
 			got := s.Observe(in)
 			assert.Equal(t, tc.reason, got.Reason)
 			assert.Contains(t, got.Message, tc.message)
+
+			in.Target.UID = "new"
+			s.SeeTarget(in.Target, in.Now)
+			assert.Empty(t, s.Observe(in).Reason, "a recreated workload starts over")
 		})
 	}
 }

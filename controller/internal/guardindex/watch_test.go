@@ -80,3 +80,16 @@ func TestWatches(t *testing.T) {
 		})
 	}
 }
+
+func TestDeletedScaleGuard(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f, guard := newFixture(t), scaleGuard(0, "/web=/")
+		informers := f.start(new(closedBinding("web", "web")), guard)
+		synctest.Wait()
+		require.Empty(t, f.entries(), "nothing else causes an evaluation")
+
+		informers[guard].Delete(guard)
+		synctest.Wait()
+		assert.Equal(t, []string{"guard /web=/"}, f.entries())
+	})
+}

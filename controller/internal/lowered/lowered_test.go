@@ -111,3 +111,13 @@ func TestScaledToZero(t *testing.T) {
 		assert.False(t, log.ScaledToZero(deployedZero.workload(t, 4)))
 	})
 }
+
+func TestStoppedSinceAwake(t *testing.T) {
+	log := NewLog(clocktesting.NewFakePassiveClock(time.Unix(0, 0)))
+	log.Awake(version{replicas: 3}.workload(t, 1), "1")
+	atZero := version{replicas: 0}.workload(t, 2)
+	atZero.SetResourceVersion("2")
+	assert.True(t, log.StoppedSinceAwake(atZero))
+	atZero.SetUID("successor")
+	assert.False(t, log.StoppedSinceAwake(atZero), "a recreated workload was never awake")
+}

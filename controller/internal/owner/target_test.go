@@ -45,6 +45,13 @@ func TestFindTarget(t *testing.T) {
 		_, err := f.FindTarget(t.Context(), &State{}, f.scaler, "")
 		assert.ErrorIs(t, err, fakeapi.ErrUnavailable)
 	})
+	t.Run("looks for the scale subresource of a recreated workload", func(t *testing.T) {
+		f := newFixture(t, countIsUnset)
+		f.Fail("get Pool/scale", fakeapi.ErrNotFound)
+		found, err := f.FindTarget(t.Context(), &State{scalable: "earlier"}, f.scaler, "d")
+		require.NoError(t, err)
+		assert.Equal(t, v1alpha1.ReasonScaleNotServed, found.Missing)
+	})
 	t.Run("looks for the scale subresource again only after a write has missed it", func(t *testing.T) {
 		e := newFixture(t, countIsUnset).evaluate()
 		require.NoError(t, e.scale(3).Err)

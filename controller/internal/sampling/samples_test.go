@@ -22,6 +22,12 @@ func TestWithReplicas(t *testing.T) {
 		s := managing().withReplicas(0, scaling.Sample{Validity: scaling.Valid, Value: 50, Replicas: 3})
 		assert.Equal(t, scaling.Sample{Validity: scaling.Valid, Value: 50, Replicas: 3, Missing: 6}, s)
 	})
+	t.Run("forgets the counts of a workload that was recreated", func(t *testing.T) {
+		e, arrived := managing(), scaling.Sample{Validity: scaling.Valid, Value: 150, At: noon}
+		e.withReplicas(0, arrived)
+		e.Target = &target.Target{UID: "new", Replicas: 2}
+		assert.EqualValues(t, 2, e.withReplicas(0, arrived).Replicas)
+	})
 	t.Run("keeps the counts of its arrival with an average without pods", func(t *testing.T) {
 		e, arrived := managing(), scaling.Sample{Validity: scaling.Valid, Value: 150, At: noon}
 		e.Target.Replicas, e.Ready = 6, 4

@@ -161,3 +161,13 @@ func TestRoundTrip(t *testing.T) {
 		assert.Equal(t, []bool{o.InCharge(), o.Stopped(), o.Claim.Yields(), o.Claim.Ownership != nil}, []bool{r.InCharge, r.Stopped, r.Yielded, r.Bound}, "%08b", combination)
 	}
 }
+
+func TestIdleAfterAFailedEvaluation(t *testing.T) {
+	o := outcomeAt(time.Minute)
+	o.AutoScaler.Status.TargetUID, o.AutoScaler.Status.Idle = "d", true
+	o.Target.Replicas = 0
+	o.Err = assert.AnError
+	assert.True(t, o.Status().Idle)
+	o.Target.UID = "new"
+	assert.False(t, o.Status().Idle, "a recreated workload does not inherit it")
+}

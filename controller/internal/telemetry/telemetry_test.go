@@ -268,6 +268,7 @@ func TestAScaleUpIsReadyWhenAnEvaluationSeesAllItsReplicasReady(t *testing.T) {
 		"one is missing":                    {has(8, 6), has(8, 7), 0},
 		"a ramp went on, its first step is": {has(12, 6), has(12, 8), 40},
 		"lowered by hand meanwhile":         {has(3, 3), has(8, 8), 0},
+		"a recreated one that is ready":     {has(8, 6), func(e *status.Outcome) { has(8, 8)(e); e.Target.UID = "new" }, 0},
 		"another Deployment of that name":   {func(e *status.Outcome) { e.Target.UID = "new" }, has(8, 8), 0},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -389,4 +390,12 @@ func (f *telling) sampled(e *status.Outcome, profiles []*v1alpha1.MetricProfile,
 		e.Metrics.Inputs = append(e.Metrics.Inputs, sampling.Input{Profile: p})
 	}
 	f.Sampled(e)
+}
+
+func TestLastDecision(t *testing.T) {
+	f := tellingAt(t)
+	a := f.evaluate(8, func(e *status.Outcome) { e.AutoScaler.UID = "old" }).AutoScaler
+	require.NotNil(t, f.lastDecision(a, noon).desired)
+	a.UID, a.Status = "new", v1alpha1.AutoScalerStatus{}
+	assert.Nil(t, f.lastDecision(a, noon).desired, "a recreated AutoScaler has not decided yet")
 }
