@@ -108,23 +108,41 @@ func splitTemplate(template string, parameters []string) ([]part, error) {
 }
 
 func (p part) check(before string, known []string) error {
+	isRegexp := strings.HasSuffix(before, "=~") || strings.HasSuffix(before, "!~")
 	switch p.kind {
 	case placeholder:
 		if !slices.Contains(known, p.text[1:]) {
 			return fmt.Errorf("unknown placeholder %s; there are $%s", shorten(p.text, maxQuoted), strings.Join(known, ", $"))
 		}
-		if strings.HasSuffix(before, "=~") || strings.HasSuffix(before, "!~") {
-			return fmt.Errorf("placeholder %s would be matched as a regular expression; match the value itself, with = or !=", p.text)
+		if isRegexp {
+			return cannotBePartOf("a regular expression", p.text[1:])
 		}
 	case literal:
-		for _, found := range quotedName.FindAllStringSubmatch(unquote(p.text), -1) {
-			if slices.Contains(known, found[1]) {
-				return fmt.Errorf("placeholder $%[1]s is inside a string; remove the quotes, as in label=$%[1]s", found[1])
+		value := unquote(p.text)
+		for _, found := range quotedName.FindAllStringSubmatch(value, -1) {
+			switch name := found[1]; {
+			case !slices.Contains(known, name):
+			case isRegexp:
+				return cannotBePartOf("a regular expression", name)
+			case strings.Trim(value, "${} ") != name:
+				return cannotBePartOf("a longer string", name)
+			default:
+				return fmt.Errorf("placeholder $%[1]s is inside a string; remove the quotes, as in label=$%[1]s", name)
 			}
 		}
 	case code, comment:
 	}
 	return nil
+}
+
+// cannotBePartOf advises another label, because the same one without the quotes, such as pod=$target, would be
+// valid and match nothing.
+func cannotBePartOf(whole, name string) error {
+	label := name
+	if name == "target" {
+		label = "service"
+	}
+	return fmt.Errorf("placeholder $%[1]s cannot be part of %[2]s; use = or != on a label that has exactly this value, such as %[3]s=$%[1]s", name, whole, label)
 }
 
 // unquote returns the value of a literal. The parser refuses what cannot be unquoted.

@@ -56,9 +56,9 @@ func TestTemplatesThatCannotBeRenderedAreRefused(t *testing.T) {
 		"placeholder in quotes":       {`up{n="$namespace"}`, `placeholder $namespace is inside a string; remove the quotes, as in label=$namespace`},
 		"placeholder in single quote": {`up{n='$target'}`, "placeholder $target is inside a string"},
 		"placeholder in raw string":   {"up{n=`$target`}", "placeholder $target is inside a string"},
-		"parameter in quotes":         {`up{n="a$queue"}`, "placeholder $queue is inside a string"},
+		"parameter in quotes":         {`up{n="a$queue"}`, "placeholder $queue cannot be part of a longer string"},
 		"braced parameter in quotes":  {`up{n="${ queue}"}`, "placeholder $queue is inside a string"},
-		"placeholder within a regexp": {`up{pod=~"$target-.*"}`, "placeholder $target is inside a string"},
+		"placeholder within a regexp": {`up{pod=~"$target-.*"}`, "placeholder $target cannot be part of a regular expression; use = or != on a label that has exactly this value, such as service=$target"},
 		"braced placeholder":          {`up{n="${namespace}"}`, "placeholder $namespace is inside a string"},
 		"unknown placeholder":         {`up{c=$cluster}`, "unknown placeholder $cluster; there are $namespace, $target, $queue"},
 		"longer than a known one":     {`up{c=$targets}`, "unknown placeholder $targets"},
@@ -219,7 +219,7 @@ func TestFC10_AValueIsNeverMatchedAsARegularExpression(t *testing.T) {
 		`sum(rx{queue=~$queue})`, `sum(rx{queue!~$queue})`, "sum(rx{queue =~ # the queue\n\t$queue})", `sum(rx{namespace=~$namespace})`,
 	} {
 		_, err := Render(template, Vars{Namespace: "shop", Target: "web", Parameters: map[string]string{"queue": ".*"}})
-		require.ErrorContains(t, err, "as a regular expression", template)
+		require.ErrorContains(t, err, "cannot be part of a regular expression", template)
 		assert.ErrorContains(t, err, "= or !=", template)
 	}
 	_, err := Render(`sum(rx{queue=$queue, path=~"/a.*", ns!=$namespace})`, Vars{Namespace: "shop", Target: "web", Parameters: map[string]string{"queue": ".*"}})

@@ -1,4 +1,4 @@
-# expect: spec.query: Invalid value: query: placeholder $queue would be matched as a regular expression; match the value itself, with = or !=
+# expect: spec.query: Invalid value: query: placeholder $queue cannot be part of a regular expression; use = or != on a label that has exactly this value, such as queue=$queue
 apiVersion: autoscale.example.com/v1alpha1
 kind: MetricProfile
 metadata:
