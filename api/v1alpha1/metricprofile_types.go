@@ -232,6 +232,7 @@ type MetricProfileSpec struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
+	// +kubebuilder:validation:XValidation:rule="!self.matches('[:/.]')",message="must be an endpoint's name, such as main, and not its address; addresses belong in config.endpoints in the chart's values"
 	// +required
 	Endpoint string `json:"endpoint"`
 

@@ -105,6 +105,10 @@ spec:
                 minLength: 1
                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                 type: string
+                x-kubernetes-validations:
+                - message: must be an endpoint's name, such as main, and not its address;
+                    addresses belong in config.endpoints in the chart's values
+                  rule: '!self.matches(''[:/.]'')'
               freshness:
                 description: freshness checks that the data behind the metric is up
                   to date.
