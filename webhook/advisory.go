@@ -22,6 +22,8 @@ var advisories = []string{
 	warnPauseEnds,
 	warnRunningJobsUncounted,
 	warnScheduleEnded,
+	warnTargetInBytes,
+	warnTargetInCores,
 	warnTerraformZero,
 	warnVertical,
 }

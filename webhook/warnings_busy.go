@@ -25,7 +25,7 @@ const (
 	warnBusyAtAnyCPU     = "spec.metrics[%d].busyThreshold: is 0, but pods without work use some CPU too and would count as busy; write an amount above their usage, such as 200m"
 )
 
-// Thresholds beyond these bounds were probably meant in another unit.
+// Thresholds and targets beyond these bounds were probably meant in another unit.
 const (
 	implausibleCores   = 5
 	implausibleBytes   = 1e6

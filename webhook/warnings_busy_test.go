@@ -79,21 +79,22 @@ func TestBusyUnitWarnings(t *testing.T) {
 
 func TestAboveMaxWarning(t *testing.T) {
 	const plain = `spec.maxReplicas: Deployment "web" has 5 replicas and will be scaled down to 2 by the usual steps, while all metrics are valid`
-	const command = "; to do it now, run kubectl autoscaler pause web --replicas 2 --for 2m -n ns"
+	const command = "kubectl autoscaler pause web --replicas 2 --for 2m -n ns"
+	const withoutWait = plain + "; if it needs them, raise the maximum; to skip the steps, run this after the deploy: "
 	lowered := func() *builders.AutoScaler { return builders.MakeAutoScaler("ns", "web").Bounds(1, 2) }
 	for name, tc := range map[string]struct {
 		autoScaler *builders.AutoScaler
 		want       string
 	}{
-		"names the default wait":          {lowered().BusyByJobs(), plain + ", but busy pods can delay that by up to 7200 s (maxBusyWaitSeconds)"},
-		"names the wait that is set":      {lowered().BusyByJobs().MaxBusyWait(60), plain + ", but busy pods can delay that by up to 60 s (maxBusyWaitSeconds)"},
-		"has no wait if that is 0":        {lowered().BusyByJobs().MaxBusyWait(0), plain},
-		"has no wait without a threshold": {lowered(), plain},
+		"names the default wait":          {lowered().BusyByJobs(), plain + ", but busy pods can delay that by up to 7200 s (maxBusyWaitSeconds); to do it now, run "},
+		"names the wait that is set":      {lowered().BusyByJobs().MaxBusyWait(60), plain + ", but busy pods can delay that by up to 60 s (maxBusyWaitSeconds); to do it now, run "},
+		"has no wait if that is 0":        {lowered().BusyByJobs().MaxBusyWait(0), withoutWait},
+		"has no wait without a threshold": {lowered(), withoutWait},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := store(t, deployment(5))
 			assert.Equal(t, []string{tc.want + command}, validator(t, c, c).targetWarnings(t.Context(), tc.autoScaler.Obj()))
-			assert.Equal(t, tc.want != plain, IsAdvisory(tc.want+command))
+			assert.Equal(t, tc.want != withoutWait, IsAdvisory(tc.want+command))
 		})
 	}
 }

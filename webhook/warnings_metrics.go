@@ -41,6 +41,7 @@ func (v *AutoScalerValidator) metricWarnings(ctx context.Context, a *v1alpha1.Au
 		}
 		measure, request := spec.PodMetric(a, m, profile), spec.PodRequest(m, profile)
 		measures[i] = measure
+		warnings = append(warnings, targetUnitWarnings(a, i, measure, request, template)...)
 		warnings = append(warnings, ceilingWarnings(a, i, measure, request, template)...)
 		warnings = append(warnings, busyUnitWarnings(i, m, measure, request)...)
 		if measure == nil || !measure.RelativeToRequest && request.Container == "" || template() == nil {

@@ -2,6 +2,7 @@ package webhook
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -31,10 +32,12 @@ const (
 	warnDeletesVolumes = "spec.targetRef.name: %s has persistentVolumeClaimRetentionPolicy.whenScaled: Delete, so every scale-down deletes volumes"
 	warnReplicasUnset  = "spec.targetRef.name: %s has no %s; the AutoScaler does nothing until that is set"
 	warnTargetAtZero   = "spec.targetRef.name: %s is scaled to 0; the AutoScaler does nothing until it has a replica"
-	warnNotStartIdle   = "spec.targetRef.name: %s is scaled to 0 and counts as stopped; set scaleToZero.startIdle to wake it when there is work, or ignoreManifestZero if its manifest has replicas: 0"
+	warnNotIdle        = "spec.targetRef.name: %s is scaled to 0 and counts as stopped; set scaleToZero.ignoreManifestZero if its manifest has replicas: 0, or else scale it to 1 after the deploy"
+	warnNotStartIdle   = "spec.targetRef.name: %s is scaled to 0 and will count as stopped; set scaleToZero.startIdle before its other autoscaler is removed, or else scale it to 1 afterwards"
 	warnReplicasSet    = "spec.targetRef.name: %s of %s was last set by %s; if your manifest sets this field, remove it as docs/tasks/remove-replicas.md describes"
 	warnAboveMax       = "spec.maxReplicas: %s has %d replicas and will be scaled down to %d by the usual steps, while all metrics are valid"
 	scaleNow           = "; to do it now, run %s"
+	raiseOrScale       = "; if it needs them, raise the maximum; to skip the steps, run this after the deploy: %s"
 
 	warnAboveMaxInRollout = "spec.maxReplicas: %s has %d replicas and a rollout that is waiting for new pods; until that finishes or is undone, " +
 		"the count can stay above %d, because a lower one might leave no Ready pod"
@@ -120,7 +123,8 @@ func (v *AutoScalerValidator) countWarnings(ctx context.Context, a *v1alpha1.Aut
 		return nil
 	}
 	var warnings []string
-	others := slices.DeleteFunc(w.FieldManagers(), func(name string) bool { return name == v.FieldManager })
+	// A write to the scale subresource, such as an HPA's, does not come from a manifest.
+	others := slices.DeleteFunc(w.FieldManagers(), func(name string) bool { return name == v.FieldManager || name == w.ScaledBy() })
 	if len(others) > 0 && w.Replicas > 1 { // 1 is also the default of the API server
 		warnings = append(warnings, fmt.Sprintf(warnReplicasSet, w.Kind.ReplicasField(), w.Key().Describe(), strings.Join(others, ", ")))
 	}
@@ -143,7 +147,7 @@ func aboveMaxWarning(a *v1alpha1.AutoScaler, w *workload.Workload, maxReplicas i
 	if a.SparesBusyPods() && wait > 0 {
 		return fmt.Sprintf(warnAboveMaxWhileBusy, w.Key().Describe(), w.Replicas, maxReplicas, wait, spec.ScaleNowCommand(a, maxReplicas))
 	}
-	return fmt.Sprintf(warnAboveMax+scaleNow, w.Key().Describe(), w.Replicas, maxReplicas, spec.ScaleNowCommand(a, maxReplicas))
+	return fmt.Sprintf(warnAboveMax+raiseOrScale, w.Key().Describe(), w.Replicas, maxReplicas, spec.ScaleNowCommand(a, maxReplicas))
 }
 
 // zeroWarnings warns about a workload at 0 unless that is idle, or will be.
@@ -162,7 +166,17 @@ func (v *AutoScalerValidator) zeroWarnings(ctx context.Context, a *v1alpha1.Auto
 	case a.StartsIdle() && !held, a.IgnoresManifestZero() && fromManifest:
 		return nil
 	case a.Spec.MinReplicas == 0 && !held:
-		return []string{fmt.Sprintf(warnNotStartIdle, w.Key().Describe())}
+		return []string{v.notIdleWarning(ctx, a)}
 	}
 	return []string{fmt.Sprintf(warnTargetAtZero, w.Key().Describe())}
+}
+
+// notIdleWarning advises startIdle only while another replica manager delays the takeover. If it is set after the
+// takeover, it records a stop.
+func (v *AutoScalerValidator) notIdleWarning(ctx context.Context, a *v1alpha1.AutoScaler) string {
+	target := targetOf(a)
+	if errors.As(v.Managers.Find(ctx, a.Namespace, string(target)), new(*binding.ManagerError)) {
+		return fmt.Sprintf(warnNotStartIdle, target.Describe())
+	}
+	return fmt.Sprintf(warnNotIdle, target.Describe())
 }

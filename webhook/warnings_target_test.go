@@ -75,13 +75,13 @@ func TestTargetWarnings(t *testing.T) {
 			web().Target("web-primary").Obj(), []client.Object{primary},
 			[]string{fmt.Sprintf(warnControlled, `Deployment "web-primary"`, "Canary", "web", "spec.replicas")},
 		},
-		"suggests startIdle for a workload at 0": {
+		"says how to start a workload at 0": {
 			web().Bounds(0, 5).Obj(), []client.Object{stopped},
-			[]string{fmt.Sprintf(warnNotStartIdle, `Deployment "web"`)},
+			[]string{fmt.Sprintf(warnNotIdle, `Deployment "web"`)},
 		},
-		"suggests startIdle for an idle workload that has had no owner for hours": {
+		"says how to start an idle workload that has had no owner for hours": {
 			web().Bounds(0, 5).Obj(), []client.Object{stopped, expired},
-			[]string{fmt.Sprintf(warnNotStartIdle, `Deployment "web"`)},
+			[]string{fmt.Sprintf(warnNotIdle, `Deployment "web"`)},
 		},
 		"warns of a stop even with startIdle": {
 			startIdle, []client.Object{stopped, &v1alpha1.ScaleBinding{ObjectMeta: idle.ObjectMeta, Spec: v1alpha1.ScaleBindingSpec{Stopped: true}}},
@@ -98,7 +98,7 @@ func TestTargetWarnings(t *testing.T) {
 			require.NoError(t, err)
 			c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(tc.objects...).Build()
 			arbiter := binding.NewArbiter(binding.ArbiterOptions{Clock: clocktesting.NewFakePassiveClock(now)})
-			v := &AutoScalerValidator{Cached: c, Live: c, Kinds: kinds, Arbiter: arbiter}
+			v := &AutoScalerValidator{Cached: c, Live: c, Kinds: kinds, Arbiter: arbiter, Managers: validator(t, store(t), store(t)).Managers}
 			assert.ElementsMatch(t, tc.want, v.targetWarnings(t.Context(), tc.autoScaler))
 		})
 	}

@@ -31,6 +31,8 @@ func deployment(replicas int32, managers ...string) *appsv1.Deployment {
 
 func TestWhatIsLegalButWorthKnowingIsSaid(t *testing.T) {
 	ours := builders.MakeAutoScaler("ns", "web").UID("new")
+	scaledByHPA := deployment(2, "kube-controller-manager")
+	scaledByHPA.ManagedFields[0].Subresource = "scale"
 	for name, tc := range map[string]struct {
 		stored []client.Object
 		a      *v1alpha1.AutoScaler
@@ -51,6 +53,7 @@ func TestWhatIsLegalButWorthKnowingIsSaid(t *testing.T) {
 			`spec.replicas of Deployment "web" was last set by argocd, kubectl-client-side-apply;`,
 		}},
 		"perhaps the API server's default": {[]client.Object{deployment(1, "kubectl-client-side-apply")}, ours.Obj(), nil},
+		"an HPA set the count":             {[]client.Object{scaledByHPA}, ours.Obj(), nil},
 		"only the operator set the count":  {[]client.Object{deployment(2, "autoscale-operator")}, ours.Obj(), nil},
 		"the count is above the maximum": {[]client.Object{deployment(30)}, ours.Obj(), []string{
 			`spec.maxReplicas: Deployment "web" has 30 replicas and will be scaled down to 20`,

@@ -100,6 +100,7 @@ var unreachable = map[string]string{
 	"query: no value for %s":                                                               "a name is never empty",
 	"count by (%s) (count by (%s) (%s) unless on (pod) vector(0))":                         "a query for Prometheus",
 	"spec: a number is out of its range":                                                   bySchema,
+	"delete it first (kubectl -n %s delete %s %s), or set dryRun to compare both":          "only in a status",
 	// Unit tests cover these.
 	"the ScaleBinding of %s would be named %q, like that of %s, which AutoScaler %q scales":                                            needsKind,
 	"spec.targetRef.kind: the cluster does not serve %s of %s yet; the AutoScaler waits for its CRD":                                   needsKind,

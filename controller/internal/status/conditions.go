@@ -212,7 +212,9 @@ func (o *Outcome) boundMessage() string {
 		return message
 	}
 	message += fmt.Sprintf("; %s was last set by %s", o.Target.Kind.ReplicasField(), strings.Join(o.Target.SetBy, ", "))
-	if !o.Paused() && o.Target.Replicas > 1 { // 1 is also the default of the API server
+	// A write to the scale subresource, such as an HPA's, does not come from a manifest.
+	wasOnlyScaled := slices.Equal(o.Target.SetBy, []string{o.Target.ScaledBy})
+	if !o.Paused() && !wasOnlyScaled && o.Target.Replicas > 1 { // 1 is also the default of the API server
 		message += "; if your manifest sets this field, remove it as docs/tasks/remove-replicas.md describes"
 	}
 	return message

@@ -1,0 +1,37 @@
+# given: profile, hpa
+# warn: spec.claimPolicy: HorizontalPodAutoscaler "web" already scales Deployment "web"; this AutoScaler waits, and takes over when that is deleted
+# warn: spec.targetRef.name: Deployment "web" is scaled to 0 and will count as stopped; set scaleToZero.startIdle before its other autoscaler is removed, or else scale it to 1 afterwards
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: web
+  namespace: production
+spec:
+  replicas: 0
+  selector:
+    matchLabels: {app: web}
+  template:
+    metadata:
+      labels: {app: web}
+    spec:
+      containers:
+      - name: main
+        image: example.com/web
+---
+apiVersion: autoscale.example.com/v1alpha1
+kind: AutoScaler
+metadata:
+  name: web
+  namespace: production
+spec:
+  targetRef:
+    name: web
+  minReplicas: 0
+  maxReplicas: 20
+  claimPolicy: Wait
+  metrics:
+  - name: load
+    type: Prometheus
+    metricProfileRef: web-total-qps
+    targetPerReplica: "100"
+    activationThreshold: 0
