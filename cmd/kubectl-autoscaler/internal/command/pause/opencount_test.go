@@ -8,28 +8,24 @@ import (
 	"github.com/stretchr/testify/require"
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
+	"example.com/platform/autoscale-operator/test/env/builders"
 )
-
-type discoveryOnly struct {
-	client.Client
-	mapper meta.RESTMapper
-}
-
-func (c discoveryOnly) RESTMapper() meta.RESTMapper { return c.mapper }
 
 func TestOpenCountWarning(t *testing.T) {
 	for name, tc := range map[string]struct {
-		spec     v1alpha1.AutoScalerSpec
-		replicas int32
-		isOld    bool
-		want     string
+		spec         v1alpha1.AutoScalerSpec
+		replicas     int32
+		isOld        bool
+		isUnreadable bool
+		want         string
 	}{
 		"gives the command":                 {replicas: 6, want: "run: kubectl autoscaler pause web -n shop --replicas 6 --for 2h$"},
 		"gives none before Kubernetes 1.36": {replicas: 6, isOld: true, want: "suspend deploys$"},
+		"gives none with a stale count":     {isUnreadable: true, want: "the workload's current count$"},
 		"is empty at 0":                     {want: "^$"},
 		"is empty if the count is kept":     {spec: v1alpha1.AutoScalerSpec{PauseKeepsCount: true}, replicas: 6, want: "^$"},
 		"is empty for a dry run":            {spec: v1alpha1.AutoScalerSpec{DryRun: true}, replicas: 6, want: "^$"},
@@ -40,9 +36,15 @@ func TestOpenCountWarning(t *testing.T) {
 				mapper.Add(admissionv1.SchemeGroupVersion.WithKind("MutatingAdmissionPolicy"), meta.RESTScopeRoot)
 			}
 			a := &v1alpha1.AutoScaler{Spec: tc.spec}
-			a.Namespace, a.Name, a.Status.TargetReplicas = "shop", "web", &tc.replicas
-			s := &session{client: discoveryOnly{mapper: mapper}, autoScaler: a}
-			assert.Regexp(t, tc.want, s.openCountWarning([]string{"--for", "2h"}))
+			a.Namespace, a.Name = "shop", "web"
+			a.Spec.TargetRef.Name = "web"
+			a.Status.TargetReplicas = new(int32(3)) // The workload has been scaled since.
+			cluster := fake.NewClientBuilder().WithRESTMapper(mapper)
+			if !tc.isUnreadable {
+				cluster.WithObjects(builders.Deployment("shop", "web", tc.replicas))
+			}
+			s := &session{client: cluster.Build(), autoScaler: a}
+			assert.Regexp(t, tc.want, s.openCountWarning(t.Context(), []string{"--for", "2h"}))
 		})
 	}
 }

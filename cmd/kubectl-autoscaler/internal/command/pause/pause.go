@@ -95,7 +95,7 @@ func (o *pauseOptions) run(c *cobra.Command, args []string, streams cli.Streams)
 		return err
 	}
 	s.leaveCount(ctx, streams)
-	if warning := s.openCountWarning(o.repeatedFlags(c)); warning != "" {
+	if warning := s.openCountWarning(ctx, o.repeatedFlags(c)); warning != "" {
 		fmt.Fprintf(streams.Err, "warning: %s\n", warning)
 	}
 	return nil
@@ -153,6 +153,7 @@ func (s *session) setCount(ctx context.Context, streams cli.Streams, replicas in
 	}
 	a := s.autoScaler
 	target := workload.KeyOf(a.Spec.TargetRef)
+	before, _ := s.currentCount(ctx)
 	kind, err := targets.Discover(ctx, s.client, target.GroupKind())
 	if err == nil {
 		err = s.scale(ctx, kind, replicas)
@@ -161,7 +162,7 @@ func (s *session) setCount(ctx context.Context, streams cli.Streams, replicas in
 		return fmt.Errorf("the AutoScaler is paused, but %s was not scaled: %w", target.Describe(), err)
 	}
 	fmt.Fprintf(streams.Out, "%s %s/%s is scaled to %d\n", target.Kind(), a.Namespace, target.Name(), replicas)
-	warnOfCount(streams, a, replicas)
+	warnOfCount(streams, a, before, replicas)
 	if replicas == 0 {
 		return nil
 	}
@@ -202,9 +203,9 @@ func deployToolOf(a *v1alpha1.AutoScaler) string {
 }
 
 // warnOfCount says what a deploy or the end of the pause can do to a count that the user may not expect.
-func warnOfCount(streams cli.Streams, a *v1alpha1.AutoScaler, replicas int32) {
+func warnOfCount(streams cli.Streams, a *v1alpha1.AutoScaler, before, replicas int32) {
 	target := workload.KeyOf(a.Spec.TargetRef)
-	if replicas == 0 || replicas < ptr.Deref(a.Status.TargetReplicas, 0) {
+	if replicas == 0 || replicas < before {
 		fmt.Fprintf(streams.Err, "warning: a deploy can raise this count during the pause, even with an unchanged manifest, if that sets replicas; "+
 			"to stay at %d, suspend deploys of %s\n", replicas, target.Describe())
 	}
