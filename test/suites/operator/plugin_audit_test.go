@@ -5,6 +5,7 @@ package operator
 import (
 	"bytes"
 	"encoding/json"
+	"net/http"
 	"strings"
 	"testing"
 
@@ -13,6 +14,8 @@ import (
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/test/env/apiproxy"
 	"example.com/platform/autoscale-operator/test/env/builders"
 )
 
@@ -42,6 +45,42 @@ func TestAuditFindings(t *testing.T) {
 		assert.Equal(t, 1, c.plugin(reader, "audit", "--fail-on=failing").code)
 		assert.Zero(t, c.plugin(reader, "audit", "--fail-on=failing", "-l", "no=such").code)
 		assert.NotContains(t, result.out, "stopped is failing")
+	})
+
+	t.Run("shows at once that an AutoScaler lacks its metric, and fails later", func(t *testing.T) {
+		c := newCluster(t, sharedEnv)
+		c.Metrics.On(c.profile()).Empty()
+		c.create(builders.Deployment(c.namespace, "empty", 2), c.autoscaler("empty").Obj(), builders.Deployment(c.namespace, "lost", 2),
+			builders.MakeAutoScaler(c.namespace, "lost").Target("lost").Metric("load", "no-such-profile", "100").Obj())
+		c.awaitReason("empty", v1alpha1.ConditionMetricsAvailable, "False NoData", "the query matches nothing")
+		c.awaitReason("lost", v1alpha1.ConditionMetricsAvailable, "False ProfileNotFound", "the profile is missing")
+
+		result := c.plugin(reader, "audit", "--fail-on=failing")
+		assert.Zero(t, result.code)
+		assert.Contains(t, result.out, "AutoScaler empty lacks a metric: MetricsAvailable=False NoData")
+		assert.Contains(t, result.out, "AutoScaler lost lacks a metric: MetricsAvailable=False ProfileNotFound")
+
+		result = c.plugin(reader, "audit", "--fail-on=failing", c.backdated("lastTransitionTime"))
+		assert.Equal(t, 1, result.code)
+		assert.Contains(t, result.err, "2 failing")
+	})
+
+	t.Run("fails if a list that it needs times out", func(t *testing.T) {
+		c := newCluster(t, sharedEnv)
+		c.create(builders.Deployment(c.namespace, "web", 2), builders.HPA(c.namespace, "web", "web"))
+		proxy := apiproxy.New(t, c.Kubeconfig())
+		slowBudgets := "--kubeconfig=" + proxy.Start(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			if strings.HasSuffix(r.URL.Path, "/poddisruptionbudgets") {
+				apiproxy.FailWithReason(w, http.StatusGatewayTimeout, metav1.StatusReasonTimeout)
+				return
+			}
+			proxy.Pass(w, r)
+		}))
+
+		assert.Equal(t, 2, c.plugin(reader, "audit", "--fail-on=blocks-drains", slowBudgets).code)
+		result := c.plugin(reader, "audit", "--fail-on=contested", slowBudgets)
+		assert.Zero(t, result.code)
+		assert.Contains(t, result.err, "not checked: blocks-drains")
 	})
 
 	t.Run("reports a target as missing only if it does not exist", func(t *testing.T) {

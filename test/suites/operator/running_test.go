@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -54,12 +55,28 @@ func TestEachKindOfObjectWakesItsAutoScaler(t *testing.T) {
 		return b.Spec.OwnerUID
 	}, "the deletion of a ScaleBinding")
 	eventually(c, "web", func() string { return c.holderOf("web") }, "a ScaleBinding wakes the guard's index")
-	require.NoError(t, c.user.DeleteAllOf(t.Context(), &v1alpha1.ScaleGuard{}, client.InNamespace(c.namespace)))
-	eventually(c, "web", func() string { return c.holderOf("web") }, "a deleted ScaleGuard is recreated")
 
 	scale := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"replicas":3}}`))
 	require.NoError(t, c.user.Patch(t.Context(), builders.Deployment(c.namespace, "web", 0), scale))
 	c.awaitReason("web", v1alpha1.ConditionAbleToScale, "False Contended", "another count")
+	c.assertNoForbiddenRequests()
+}
+
+func TestDeletedScaleGuard(t *testing.T) {
+	t.Parallel()
+	c := newCluster(t, sharedEnv)
+	c.load(200)
+	c.create(builders.Deployment(c.namespace, "web", 2), c.autoscaler("web").Poll(3600).Obj())
+	eventually(c, "web", func() string { return c.holderOf("web") }, "a ScaleBinding wakes the guard's index")
+
+	// Writing a ScaleGuard queues another evaluation, which would recreate it even if deletions went unnoticed. The
+	// removal of a surplus one shows that this evaluation has run, and causes no event but a deletion.
+	surplus := &v1alpha1.ScaleGuard{ObjectMeta: metav1.ObjectMeta{Namespace: c.namespace, Name: "guard-1"}, Spec: v1alpha1.ScaleGuardSpec{Held: "/"}}
+	c.create(surplus)
+	eventually(c, true, func() bool { return apierrors.IsNotFound(c.get(surplus, surplus.Name)) }, "a surplus ScaleGuard is removed")
+
+	require.NoError(t, c.user.DeleteAllOf(t.Context(), &v1alpha1.ScaleGuard{}, client.InNamespace(c.namespace)))
+	eventually(c, "web", func() string { return c.holderOf("web") }, "a deleted ScaleGuard is recreated")
 	c.assertNoForbiddenRequests()
 }
 
