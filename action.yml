@@ -14,16 +14,17 @@ runs:
       shell: bash
       run: |
         key=$("$GITHUB_ACTION_PATH/hack/validate-binary.sh" key)
+        extension=$("$GITHUB_ACTION_PATH/hack/validate-binary.sh" extension)
         {
           echo "key=autoscale-validate-$RUNNER_OS-$RUNNER_ARCH-$key"
-          echo "binary=$RUNNER_TEMP/autoscale-validate"
+          echo "binary=$RUNNER_TEMP/autoscale-validate$extension"
           # From 1.21, Go fetches the version that a module needs. An older one does not know this variable.
           echo "fetches-go=$(GOTOOLCHAIN=local go env GOTOOLCHAIN 2>/dev/null)"
           echo "goroot=$(GOTOOLCHAIN=local go env GOROOT 2>/dev/null)"
           echo "gotoolchain=${GOTOOLCHAIN:-}"
         } >>"$GITHUB_OUTPUT"
     - id: cache
-      uses: actions/cache/restore@v4
+      uses: actions/cache/restore@v5
       with:
         key: ${{ steps.sources.outputs.key }}
         path: ${{ steps.sources.outputs.binary }}
@@ -58,7 +59,7 @@ runs:
         if [[ -n $FORMER_ROOT ]]; then echo "$FORMER_ROOT/bin" >>"$GITHUB_PATH"; fi
     # The binary is saved now, because a finding fails the job.
     - if: steps.cache.outputs.cache-hit != 'true'
-      uses: actions/cache/save@v4
+      uses: actions/cache/save@v5
       with:
         key: ${{ steps.sources.outputs.key }}
         path: ${{ steps.sources.outputs.binary }}

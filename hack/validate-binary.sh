@@ -2,6 +2,7 @@
 # Provides the validate command for the pre-commit hook and the GitHub Action.
 #
 #   validate-binary.sh key          prints a hash of its sources, and needs neither Go nor Git
+#   validate-binary.sh extension    prints what its file name must end with
 #   validate-binary.sh build FILE   builds it
 set -o errexit -o nounset -o pipefail
 cd "$(dirname "$0")/.."
@@ -12,6 +13,13 @@ key() {
 	# Files of any type count, because some are embedded.
 	find . \( -name '.?*' -o -name testdata -o -path ./bin -o -path ./docs -o -path ./test \) -prune -o \
 		-type f ! -name '*_test.go' ! -name '*.md' -print0 | LC_ALL=C sort -z | xargs -0 "${hash[@]}" | "${hash[@]}" | cut -c 1-32
+}
+
+# The binary starts itself to render charts. On Windows, Go starts only a file that has an extension.
+extension() {
+	case $OSTYPE in
+	msys* | cygwin*) echo .exe ;;
+	esac
 }
 
 build() {
@@ -27,9 +35,10 @@ build() {
 
 case ${1:-} in
 key) key ;;
+extension) extension ;;
 build) build "$2" ;;
 *)
-	echo "usage: $0 key | build FILE" >&2
+	echo "usage: $0 key | extension | build FILE" >&2
 	exit 2
 	;;
 esac

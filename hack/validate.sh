@@ -5,6 +5,7 @@ set -o errexit -o nounset -o pipefail
 checkout=$(cd "$(dirname "$0")/.." && pwd)
 # Hashing the sources is much faster than a build that has nothing to do.
 binary=$checkout/bin/hook/validate-$("$checkout/hack/validate-binary.sh" key)
+binary+=$("$checkout/hack/validate-binary.sh" extension)
 [[ -x $binary ]] || "$checkout/hack/validate-binary.sh" build "$binary"
 
 # Only what may be a manifest is passed, which keeps the command line short. Outside a repository, nothing is ignored.

@@ -53,6 +53,13 @@ func TestPipeline(t *testing.T) {
 		assert.Equal(t, "4111", strings.TrimSpace(output))
 	})
 
+	t.Run("the hook's binary has an extension on Windows", func(t *testing.T) {
+		output, err := shell.Type(t.Context(), `(cd '`+t.TempDir()+`' && mkdir -p hack bin/hook && cp "$REPO"/hack/validate*.sh hack &&
+			binary=bin/hook/validate-$(hack/validate-binary.sh key).exe && echo 'echo started' >$binary && chmod +x $binary && OSTYPE=cygwin hack/validate.sh)`)
+		require.NoError(t, err, output)
+		assert.Equal(t, "started", strings.TrimSpace(output))
+	})
+
 	var action struct {
 		Inputs map[string]struct{ Default string }
 		Runs   struct{ Steps []struct{ ID, Run string } }
@@ -63,10 +70,15 @@ func TestPipeline(t *testing.T) {
 		steps[step.ID] = step.Run
 	}
 	temp := t.TempDir()
-	shell.Env = append(shell.Env, "RUNNER_TEMP="+temp, "RUNNER_OS=Linux", "RUNNER_ARCH=X64", "BINARY="+temp+"/autoscale-validate", "STEP="+steps["sources"]+steps["build"])
+	shell.Env = append(shell.Env, "RUNNER_TEMP="+temp, "RUNNER_OS=Linux", "RUNNER_ARCH=X64", "BINARY="+temp+"/autoscale-validate", "SOURCES="+steps["sources"], "STEP="+steps["sources"]+steps["build"])
 	outputs, err := shell.Type(t.Context(), `GITHUB_OUTPUT=$RUNNER_TEMP/out GITHUB_ACTION_PATH=$REPO bash -e -o pipefail -c "$STEP" && cat "$RUNNER_TEMP/out"`)
 	require.NoError(t, err)
 	assert.Regexp(t, `key=autoscale-validate-Linux-X64-[0-9a-f]{32}\nbinary=.*/autoscale-validate\nfetches-go=local\n`, outputs)
+	t.Run("the action's binary has an extension on Windows", func(t *testing.T) {
+		output, err := shell.Type(t.Context(), `OSTYPE=msys GITHUB_OUTPUT=$RUNNER_TEMP/windows GITHUB_ACTION_PATH=$REPO bash -e -c "$SOURCES" && cat "$RUNNER_TEMP/windows"`)
+		require.NoError(t, err)
+		assert.Contains(t, output, "/autoscale-validate.exe\n")
+	})
 	for name, tc := range map[string]struct{ paths, args, want string }{
 		"annotates faults and fails by default": {action.Inputs["paths"].Default, action.Inputs["args"].Default, `(?s)::error file=my apps/faults.yaml,line=6.*status 1`},
 		"takes a path per line":                 {"my apps/healthy.yaml\nmy apps/healthy-overlays\n", "--complete\n--checks-as-errors", `3 kustomizations rendered: .* 0 notes; 5 autoscalers checked against their workloads\n$`},
