@@ -21,6 +21,7 @@ func TestReleases(t *testing.T) {
 		t.Run(version.name, func(t *testing.T) {
 			bed := newTestbed(t, version.options...)
 			testCases(bed)
+			testRejections(bed)
 			testRecipes(bed)
 			testOpenTofu(bed)
 			testHPACounts(bed)

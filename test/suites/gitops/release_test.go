@@ -32,6 +32,8 @@ type release struct {
 	profile                                 string
 	dryRun, scaleToZero, ignoreManifestZero bool
 	windowSeconds                           int
+	// withoutWait leaves out claimPolicy, which is otherwise Wait.
+	withoutWait bool
 	// rollback makes Helm roll back to its first revision, which this release must equal. For the other
 	// tools, a revert is a commit like any other.
 	rollback bool
@@ -58,7 +60,7 @@ func (r release) image() string { return fmt.Sprintf("example.com/%s:%d", worklo
 func (r release) values() map[string]any {
 	values := map[string]any{
 		"image": r.image(), "annotations": r.annotations, "hpa": r.hpa, "autoScaler": r.autoScaler, "profile": r.profile, "dryRun": r.dryRun,
-		"scaleToZero": r.scaleToZero, "ignoreManifestZero": r.ignoreManifestZero, "windowSeconds": r.windowSeconds,
+		"scaleToZero": r.scaleToZero, "ignoreManifestZero": r.ignoreManifestZero, "windowSeconds": r.windowSeconds, "withoutWait": r.withoutWait,
 	}
 	if r.replicas != nil {
 		values["replicas"] = strconv.Itoa(int(*r.replicas)) // A template would treat the number 0 as unset.

@@ -6,7 +6,9 @@ metadata:
 spec:
   targetRef:
     name: order-service
+  {{- if not $.Values.withoutWait }}
   claimPolicy: Wait
+  {{- end }}
   {{- if $.Values.dryRun }}
   dryRun: true
   {{- end }}

@@ -1,0 +1,168 @@
+//go:build release
+
+package gitops
+
+import (
+	"regexp"
+	"slices"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"example.com/platform/autoscale-operator/api/v1alpha1"
+)
+
+// testRejections follows the advice that a deploy's rejection or warning gives, and the manual's for a rollback.
+func testRejections(bed *testbed) {
+	for name, test := range map[string]func(*service){
+		"an HPA follows a dry run":                   hpaAfterDryRun,
+		"the emergency patch can be undone":          undoEmergencyPatch,
+		"an AutoScaler replaces an HPA with Wait":    waitForHPA,
+		"a rename is rolled back with Wait":          rollBackWithWait(renameWithWait),
+		"a new HPA is rolled back with Wait":         rollBackWithWait(replaceWithHPA),
+		"a rename is rolled back without Wait":       rollBackWithoutWait(renameWithWait, "autoscaler renamed"),
+		"a new HPA is rolled back without Wait":      rollBackWithoutWait(replaceWithHPA, "hpa "+workload),
+		"a new worker starts by ignoring its 0":      startByIgnoringZero,
+		"a new worker starts when it is scaled to 1": startByScaling,
+	} {
+		for _, tool := range []tool{helm3, helm4, fluxTool} {
+			bed.run("rejection/"+name+"/"+tool.name, tool, test)
+		}
+	}
+}
+
+const adviceToWait = `already scales Deployment "` + workload + `"; if this change removes that autoscaler, set claimPolicy: Wait`
+
+func withoutWait() release {
+	r := autoscaled()
+	r.withoutWait = true
+	return r
+}
+
+// assertScales checks that the release's autoscaler is the only one and follows the load, and that no pod was lost.
+func (s *service) assertScales() {
+	s.Helper()
+	s.await("only the release's AutoScaler is left", func() bool {
+		left := s.autoScalers()
+		if s.current.hpa {
+			return len(left) == 0
+		}
+		return len(left) == 1 && left[0].Name == s.current.autoScaler && s.guardClosed()
+	})
+	s.setLoad(higher)
+	s.awaitCount(higher)
+	s.requireHealthy()
+	assert.True(s, slices.IsSorted(s.counts()), "the count must not fall: %v", s.counts())
+}
+
+func replaceWithHPA(s *service) {
+	s.deployDryRun()
+	s.deploy(release{hpa: true}.withNewImage())
+}
+
+func renameWithWait(s *service) {
+	s.deploy(rename.next(autoscaled()).withNewImage())
+	s.await("the new AutoScaler has taken over", func() bool { return s.guard() == "/"+workload+"=renamed/" })
+}
+
+func hpaAfterDryRun(s *service) {
+	s.begin(scaling, withoutWait())
+	require.ErrorContains(s, s.tryDeploy(release{hpa: true}), "first deploy the AutoScaler with dryRun: true")
+
+	replaceWithHPA(s)
+
+	s.assertScales()
+}
+
+func undoEmergencyPatch(s *service) {
+	s.begin(scaling, withoutWait())
+	rejection := s.tryDeploy(release{hpa: true})
+	require.Error(s, rejection)
+	commands := regexp.MustCompile(`emergency, run: (kubectl [^']*'\{"[^']*').*? undo it, run: (kubectl [^']*'[^']*')`).FindStringSubmatch(rejection.Error())
+	require.NotNil(s, commands, "%v", rejection)
+	s.shell(s.TempDir(), commands[1])
+	s.awaitGuard("the guard is open", func() bool { return !s.guardClosed() })
+	s.deploy(withoutWait()) // The change is dropped.
+	require.True(s, s.autoScalers()[0].Spec.DryRun, "the patch outlasts a deploy")
+
+	s.shell(s.TempDir(), commands[2])
+
+	s.assertScales()
+	s.deployDryRun() // The patches have left nothing that conflicts with a deploy.
+}
+
+func waitForHPA(s *service) {
+	s.setLoad(demanded)
+	s.deploy(release{hpa: true})
+	s.awaitCount(demanded)
+	s.startWatching()
+	require.ErrorContains(s, s.tryDeploy(withoutWait()), adviceToWait)
+
+	s.deploy(autoscaled())
+
+	s.assertTold("this AutoScaler waits")
+	s.assertScales()
+}
+
+func rollBackWithWait(replace func(*service)) func(*service) {
+	return func(s *service) {
+		first := autoscaled()
+		s.begin(scaling, first)
+		replace(s)
+
+		first.rollback = true
+		s.deploy(first)
+
+		s.assertScales()
+	}
+}
+
+// rollBackWithoutWait takes the autoscaler of the bad release as kubectl names it.
+func rollBackWithoutWait(replace func(*service), successor string) func(*service) {
+	return func(s *service) {
+		first := withoutWait()
+		s.begin(scaling, first)
+		replace(s)
+		first.rollback = true
+		require.ErrorContains(s, s.tryDeploy(first), adviceToWait)
+
+		if s.tool.heals {
+			first.withoutWait = false
+		} else {
+			s.shell(s.TempDir(), "kubectl -n production delete "+successor)
+		}
+		s.deploy(first)
+
+		s.assertScales()
+	}
+}
+
+// deployStoppedWorker deploys a worker with 0 replicas, for which jobs are waiting. The workload comes first, because
+// only one that exists causes the warning.
+func (s *service) deployStoppedWorker() {
+	s.Helper()
+	s.setLoad(demanded)
+	s.deploy(release{}.withReplicas(0))
+	s.deploy(worker().withReplicas(0))
+	s.assertTold("stopped; set scaleToZero.ignoreManifestZero if its manifest has replicas: 0, or else scale it to 1")
+	s.awaitReason(v1alpha1.ReasonTargetAtZero)
+	s.startWatching()
+}
+
+func startByIgnoringZero(s *service) {
+	s.deployStoppedWorker()
+
+	r := s.current
+	r.ignoreManifestZero = true
+	s.deploy(r)
+
+	s.assertScales()
+}
+
+func startByScaling(s *service) {
+	s.deployStoppedWorker()
+
+	s.shell(s.TempDir(), "kubectl -n production scale deployment "+workload+" --replicas=1")
+
+	s.assertScales()
+}
