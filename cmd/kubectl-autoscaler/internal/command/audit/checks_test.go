@@ -116,6 +116,7 @@ func TestChecks(t *testing.T) {
 		"a pinned count":              {objects: []string{appliedOne, strings.Replace(hpa, "maxReplicas: 9", "maxReplicas: 1", 1)}},
 		"a VPA":                       {objects: []string{web, hpa, liveObject("autoscaling.k8s.io/v1", "VerticalPodAutoscaler", "targetRef: "+webRef)}, checks: "vpa-conflict"},
 		"a budget":                    {objects: []string{web, hpa, budget + "status: {expectedPods: 2}"}, checks: "blocks-drains"},
+		"a budget that is skipped":    {objects: []string{web, hpa, strings.Replace(budget, "minAvailable: 1", "minAvailable: '1'", 1)}, shows: `not checked: in namespace shop, PodDisruptionBudget "web"`},
 		"a budget with more pods":     {objects: []string{web, hpa, budget + "status: {expectedPods: 5}"}},
 		"a budget with hidden pods":   {objects: []string{web, hpa, budget, withMetadata(web, "name: api, labels: {hidden: a}")}, selector: "!hidden"},
 		"a budget and a minimum of 0": {objects: []string{web, strings.Replace(ours, "minReplicas: 1", "minReplicas: 0", 1), budget}},
