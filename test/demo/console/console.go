@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"slices"
 	"strings"
 	"time"
 )
@@ -51,15 +52,16 @@ func Run(ctx context.Context, command string) (string, error) {
 	return output, nil
 }
 
-// Refused runs a command as Run does. It must fail, and its output must contain a text.
-func Refused(ctx context.Context, command, text string) error {
+// Refused runs a command as Run does. It must fail, and its output must contain each text.
+func Refused(ctx context.Context, command string, texts ...string) error {
 	output, err := run(ctx, command)
 	var exit *exec.ExitError
 	if err != nil && !errors.As(err, &exit) {
 		return err
 	}
-	if err == nil || !strings.Contains(output, text) {
-		return fmt.Errorf("\nexpected: %s is refused with %q\nseen:     another answer, see above", command, text)
+	isMissing := func(text string) bool { return !strings.Contains(output, text) }
+	if err == nil || slices.ContainsFunc(texts, isMissing) {
+		return fmt.Errorf("\nexpected: %s is refused with %q\nseen:     another answer, see above", command, texts)
 	}
 	return nil
 }

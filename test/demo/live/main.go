@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
+	"strconv"
 	"syscall"
 	"time"
 
@@ -29,7 +30,7 @@ func main() {
 	signal.Ignore(syscall.SIGPIPE) // clean up even if stdout is closed
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	defer stop()
-	started := time.Now()
+	started := startTime()
 	d := &demo{}
 	err := d.play(ctx)
 	interrupted := ctx.Err() != nil
@@ -51,7 +52,6 @@ func main() {
 	case err != nil:
 		os.Exit(1)
 	}
-	console.Say("", fmt.Sprintf("All of this was verified, in %.0f s. Everything was stopped and removed.", time.Since(started).Seconds()))
 	console.Title("What to try next")
 	console.Say(
 		"Keep this control plane running, and use it yourself:  make demo DEMO_KEEP=1",
@@ -59,6 +59,16 @@ func main() {
 		"Keep your HPAs' counts during deploys:                 docs/concepts/guard.md#keep-an-hpas-count",
 		"Install the operator and replace an HPA:               docs/getting-started/tutorial.md",
 	)
+	console.Say("", fmt.Sprintf("All of this was verified, in %s including the builds. Everything was stopped and removed.", time.Since(started).Round(time.Second)))
+}
+
+// startTime returns when make demo began, which was before anything was compiled.
+func startTime() time.Time {
+	seconds, err := strconv.ParseInt(os.Getenv("DEMO_STARTED"), 10, 64)
+	if err != nil {
+		return time.Now()
+	}
+	return time.Unix(seconds, 0)
 }
 
 func (d *demo) play(ctx context.Context) error {
@@ -66,8 +76,12 @@ func (d *demo) play(ctx context.Context) error {
 		return err
 	}
 	// Set up the environment so that the printed commands run verbatim.
-	path := filepath.Dir(d.tools.Path(binaries.Kubectl)) + string(filepath.ListSeparator) + os.Getenv("PATH")
-	err := errors.Join(os.Setenv("PATH", path), os.Setenv("KUBECONFIG", d.cluster.Kubeconfig()), os.Setenv("KUBERC", "off"),
+	bin, err := filepath.Abs("bin")
+	if err != nil {
+		return err
+	}
+	d.path = filepath.Dir(d.tools.Path(binaries.Kubectl)) + ":" + bin
+	err = errors.Join(os.Setenv("PATH", d.path+":"+os.Getenv("PATH")), os.Setenv("KUBECONFIG", d.cluster.Kubeconfig()), os.Setenv("KUBERC", "off"),
 		os.Setenv("KUBECACHEDIR", filepath.Join(dir, "kubectl-cache")))
 	if err != nil {
 		return err
@@ -104,7 +118,7 @@ func (d *demo) addDiagnostics(err error) error {
 
 func (d *demo) waitForInterrupt(ctx context.Context) {
 	console.Say("", keepEnv+"=1: everything stays up until Ctrl-C. In another terminal:", "",
-		"export KUBECONFIG="+d.cluster.Kubeconfig()+" PATH="+filepath.Dir(d.tools.Path(binaries.Kubectl))+":$PATH",
+		"export KUBECONFIG="+d.cluster.Kubeconfig()+" PATH="+d.path+":$PATH",
 		"kubectl get autoscaler,scalebinding,deployment",
 		"echo 80 > "+loadFile+"    # requests in flight; a replica handles 10")
 	<-ctx.Done()

@@ -30,6 +30,8 @@ type demo struct {
 	environment
 	record        *record
 	loadDroppedAt time.Time
+	// path has the folders of kubectl and the plugin.
+	path string
 }
 
 // action does or checks one thing.
@@ -44,8 +46,18 @@ type step struct {
 const manifests = "test/demo/manifests/"
 
 var steps = []step{
+	{"Admission rejects a bad spec: a CEL rule and a quantity check", []action{
+		run("kubectl apply -f " + manifests + "order-service.yaml"),
+		refused("kubectl apply -f "+manifests+"invalid.yaml", "maxReplicas must be at least minReplicas", "must be above 0"),
+		replicas(2, "rejected, with each field and its fault"),
+	}},
+	{fmt.Sprintf("%d AutoScalers race for one Deployment. The claim is atomic, so one wins", contenders), []action{
+		run("kubectl create namespace " + raceNamespace),
+		run("kubectl -n " + raceNamespace + " create deployment " + raceTarget + " --image=checkout:v1"),
+		race,
+	}},
 	{"Keep an HPA's count: with one label, a deploy does not lower it", []action{
-		run("kubectl apply -f " + manifests + "order-service.yaml," + manifests + "hpa.yaml," + manifests + "metricprofile.yaml"),
+		run("kubectl apply -f " + manifests + "hpa.yaml," + manifests + "metricprofile.yaml"),
 		run("kubectl label namespace production autoscale.example.com/keep-count=true --field-manager=autoscaler-cli"),
 		say("Suppose that the HPA has scaled the service to 4. Its manifest still says replicas: 2."),
 		run("kubectl scale deployment order-service --replicas=4"),
@@ -75,6 +87,10 @@ var steps = []step{
 		refused("kubectl scale deployment order-service --replicas=1", "AutoScaler order-service holds"),
 		replicas(5, "rejected: a second AutoScaler, and scaling by hand"),
 	}},
+	{"An audit shows who owns each count in the cluster", []action{
+		prints("kubectl autoscaler audit -A --fail-on contested", "AutoScaler/order-service", "AutoScaler/team-"),
+		replicas(5, "each Deployment has exactly one owner"),
+	}},
 	{"300 requests in flight need 30 replicas. maxReplicas allows 12", []action{
 		load(300),
 		run("kubectl wait deployment/order-service --for=jsonpath='{.status.readyReplicas}'=12 --timeout=60s"),
@@ -99,6 +115,7 @@ var steps = []step{
 		run("kubectl get autoscaler search"),
 		rollOutSearch,
 	}},
+	{"A replay tries an AutoScaler on a simulated day, before it is installed", []action{replay}},
 }
 
 func run(command string) action {
@@ -110,31 +127,43 @@ func run(command string) action {
 
 // refused runs a command that must be rejected. Admission may lag behind the previous step, so it
 // first retries a dry run until that fails.
-func refused(command, text string) action {
+func refused(command string, texts ...string) action {
 	return func(ctx context.Context, _ *demo) error {
 		for deadline := time.Now().Add(30 * time.Second); time.Now().Before(deadline); {
 			if exec.CommandContext(ctx, "sh", "-c", command+" --dry-run=server").Run() != nil {
 				break
 			}
 		}
-		return console.Refused(ctx, command, text)
+		return console.Refused(ctx, command, texts...)
 	}
 }
 
 // warned runs a command that must succeed with a warning. Like refused, it first waits for admission.
 func warned(command, text string) action {
-	return func(ctx context.Context, _ *demo) error {
+	return func(ctx context.Context, d *demo) error {
 		for deadline := time.Now().Add(time.Minute); time.Now().Before(deadline) && ctx.Err() == nil; {
 			output, err := exec.CommandContext(ctx, "sh", "-c", command+" --dry-run=server").CombinedOutput()
 			if err == nil && strings.Contains(string(output), text) {
 				break
 			}
 		}
+		return prints(command, text)(ctx, d)
+	}
+}
+
+// prints runs a command that must succeed, and whose output must contain each text.
+func prints(command string, texts ...string) action {
+	return func(ctx context.Context, _ *demo) error {
 		output, err := console.Run(ctx, command)
-		if err == nil && !strings.Contains(output, text) {
-			return fmt.Errorf("\nexpected: %s warns with %q\nseen:     another response, see above", command, text)
+		if err != nil {
+			return err
 		}
-		return err
+		for _, text := range texts {
+			if !strings.Contains(output, text) {
+				return fmt.Errorf("\nexpected: %s prints %q\nseen:     another response, see above", command, text)
+			}
+		}
+		return nil
 	}
 }
 
@@ -214,7 +243,7 @@ func history(_ context.Context, d *demo) error {
 	if err != nil {
 		return err
 	}
-	const beforeHandover = 2 // The first step creates the Deployment, and scales it once.
+	const beforeHandover = 2 // The demo creates the Deployment, and scales it once.
 	for i, c := range changes {
 		console.Say(c.String())
 		if i >= beforeHandover && !strings.HasPrefix(c.manager, controller.FieldManager) {
