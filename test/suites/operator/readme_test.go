@@ -3,9 +3,11 @@
 package operator
 
 import (
+	"io"
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -42,13 +44,20 @@ func TestREADME(t *testing.T) {
 	r := &reader{cluster: &cluster{T: t, Env: e, namespace: "production", user: e.As(t, e.Config)}, shell: script.NewReader(t, e.Kubeconfig())}
 	require.NoError(t, os.Symlink(filepath.Join(root, "test"), filepath.Join(r.shell.Dir, "test")))
 	r.shell.AfterBlock = r.awaitAdmission
+	var printed strings.Builder
+	r.shell.Log = io.MultiWriter(r.shell.Log, &printed)
 
 	require.NoError(t, r.shell.Follow(t.Context(), readme))
+	blocks, err := script.Read(readme)
+	require.NoError(t, err)
+	require.Equal(t, script.Text, blocks[0].Language)
+	rejection := strings.Join(strings.Fields(blocks[0].Text), " ")
+	assert.Contains(t, strings.Split(printed.String(), "\n"), rejection, "the page begins with a whole rejection")
 	for _, match := range inlineKubectl.FindAllStringSubmatch(string(text), -1) {
 		r.run(match[1])
 	}
 
-	eventually(r.cluster, "shop", func() string { return r.holderOf("shop") }, "the guard knows the AutoScaler")
+	eventually(r.cluster, "cpu-scaler", func() string { return r.holderOf("shop") }, "the guard knows the AutoScaler")
 	r.awaitAdmission()
 	r.run("kubectl apply -f shop")
 	assert.Equal(t, int32(4), r.replicas("shop"), "neither the handover nor the next deploy changes the count")
