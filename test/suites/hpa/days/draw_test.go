@@ -17,7 +17,7 @@ const (
 )
 
 // drawnDay is a day that follows from a seed, with what its judge has to know. The draw decides the published
-// figures, so do not change it together with a rule.
+// figures and the record, so do not change it together with a rule.
 type drawnDay struct {
 	day.Day
 	// perPod is the target, in cores.
@@ -68,6 +68,11 @@ func (d *drawnDay) plan(at time.Duration, step day.Step) {
 
 func (d *drawnDay) hasBrokenRelease() bool {
 	return d.release.Fault != "" && d.release.Fault != podmodel.ExitOnce
+}
+
+// isReleaseWanted is false if every pod of the release is broken and no fix follows. Nobody waits for such a release.
+func (d *drawnDay) isReleaseWanted() bool {
+	return !d.hasBrokenRelease() || d.release.Count > 0 || d.repairAt > 0
 }
 
 func drawDay(seed uint64) *drawnDay {

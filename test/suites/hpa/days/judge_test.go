@@ -19,10 +19,6 @@ const (
 	lastPodLost  setback = "no serving pod"
 	lateRelease  setback = "a late release"
 	falseAlarm   setback = "a false alarm"
-	// The following cost money, and do not harm the service.
-	dearerDay     setback = "a dearer day"
-	dearerRollout setback = "a dearer rollout"
-	highPeak      setback = "a high peak"
 )
 
 const (
@@ -60,9 +56,7 @@ func (c comparison) behind(one, other *day.Result) (found []setback) {
 	if one.FewestServing() == 0 && other.FewestServing() > 0 {
 		found = append(found, lastPodLost)
 	}
-	// Nobody waits for a release of which every pod is broken.
-	isWanted := !c.hasBrokenRelease() || c.release.Count > 0 || c.repairAt > 0
-	if isWanted && min(one.Released, c.Length) > other.Released+hpaScaleDownWindow+c.podStart() {
+	if c.isReleaseWanted() && min(one.Released, c.Length) > other.Released+hpaScaleDownWindow+c.podStart() {
 		found = append(found, lateRelease)
 	}
 	return found
@@ -90,31 +84,28 @@ func (c comparison) recentNeed(at time.Duration) int32 {
 	return c.peakNeed(c.ours.Between(at-hpaScaleDownWindow-3*hpaSyncPeriod, at))
 }
 
-// dearer returns how the operator spent more without serving more.
-func (c comparison) dearer() (found []setback) {
+// isMoreExpensive reports whether the operator spent more without serving more: over the day, at its peak, or in a rollout.
+func (c comparison) isMoreExpensive() bool {
 	if c.ours.Unserved < c.hpa.Unserved-gainShare*c.hpa.Load {
-		return nil
+		return false
 	}
 	if c.ours.PodSeconds > costFactor*c.hpa.PodSeconds {
-		found = append(found, dearerDay)
+		return true
 	}
 	if c.ours.Peak() > peakFactor*c.peakNeed(c.ours.Timeline) && float64(c.ours.Peak()) > costFactor*float64(c.hpa.Peak()) {
-		found = append(found, highPeak)
+		return true
 	}
 	// A healthy rollout is judged by itself, unless it is too short for a scale-down.
 	end := min(c.ours.Released, c.Length)
-	if !c.hasBrokenRelease() && end > drawnRelease+hpaScaleDownWindow && c.hasExcess(drawnRelease, end, 0) {
-		found = append(found, dearerRollout)
-	}
-	return found
+	return !c.hasBrokenRelease() && end > drawnRelease+hpaScaleDownWindow && c.hasExcess(drawnRelease, end)
 }
 
-// hasExcess reports whether our count, less an allowance, was on average well above both the need and the HPA's.
-func (c comparison) hasExcess(from, to time.Duration, allowance int32) bool {
+// hasExcess reports whether our count was on average well above both the need and the HPA's.
+func (c comparison) hasExcess(from, to time.Duration) bool {
 	var used, justified int32
 	for at := from; at < to; at += hpaSyncPeriod {
 		enough := max(c.recentNeed(at), c.hpa.At(at).Count)
-		used, justified = used+max(enough, c.ours.At(at).Count-allowance), justified+enough
+		used, justified = used+max(enough, c.ours.At(at).Count), justified+enough
 	}
 	return float64(used) > costFactor*float64(justified)
 }
