@@ -11,7 +11,7 @@ fail() {
 print_help() {
 	awk -F '\\) ## ' '
 		sub(/^\t##@ /, "") { print "\n" $0 }
-		NF == 2 { sub(/^\t/, "", $1); printf "  %-18s%s\n", ($1 ~ /^(bench|scoreboard|e2e)/ ? "" : "test-") $1, $2 }' hack/suites.sh
+		NF == 2 { sub(/^\t/, "", $1); printf "  %-18s%s\n", ($1 ~ /^(bench|scoreboard|e2e|record)/ ? "" : "test-") $1, $2 }' hack/suites.sh
 }
 
 # A mistyped name must not show up only after hours.

@@ -13,7 +13,7 @@ GO=${GO:-go}
 MAKE=${MAKE:-make}
 
 # CI has two lanes. The first mostly waits for API servers, so the second uses the idle time, at the lowest priority.
-ci_waiting=(demo test ownership integration apiserver)
+ci_waiting=(demo test ownership smoke integration apiserver)
 ci_computing=(verify lint hpa days)
 release=(operator rest concurrent numbers image draw twin busy advice upgrade keda gitops node e2e race lifecycle)
 
@@ -28,8 +28,11 @@ suite() {
 	##@ CI (make test-ci) runs make demo, test, verify and lint, and these:
 	demo | test | verify | lint)
 		"$MAKE" "$1" ;;
-	ownership) ## A short run of the races, changes of leader, scaling by hand in an outage, and the README.
-		named_tests 'race operator' 'TestFC30_.*' 'TestALeaderThatCannotRenew.*' 'TestAStandbyTakesOver.*' TestManualScale TestREADME ;;
+	ownership) ## A short run of the races. Their rounds have a deadline, so no other test shares this step.
+		named_tests race 'TestFC30_.*' ;;
+	smoke) ## A part of test-operator: changes of leader, scaling by hand in an outage, audit, and the README.
+		named_tests operator 'TestALeaderThatCannotRenew.*' 'TestAStandbyTakesOver.*' TestManualScale \
+			TestThePluginShowsWhoOwnsAndWhy TestAuditFindings TestREADME ;;
 	integration) ## The reconciler, admission, the guard, the chart, deploy tools and compatibility.
 		go_test integration -p=2 -parallel=4 "${ci_packages[@]}" ;;
 	apiserver) ## Install, claim, guard, scale and deploy on another Kubernetes version. APISERVER=path/to/kube-apiserver
@@ -39,7 +42,7 @@ suite() {
 			TestGuardOfKinds TestIgnoreManifestZero 'TestBusyPods/.*can_change_nothing_else.*' ;;
 	hpa) ## Our policy and our simulated HPA against the code of Kubernetes' controller.
 		cd test/suites/hpa && go_test '' . ;;
-	days) ## The scaling rules against the HPA controller in virtual time: all named days, and the drawn DAYS=1-100.
+	days) ## The scaling rules in virtual time, against the HPA controller and our own record. DAYS=1-500,731 draws other days.
 		cd test/suites/hpa && go_test '' ./days ;;
 
 	##@ A release (make test-release, or SUITES='twin busy' for a part) runs these:
@@ -53,7 +56,7 @@ suite() {
 		numbers ;;
 	image) ## The image builder.
 		cd hack/image && go_test '' . ;;
-	draw) ## Many drawn days, with the summary that the manual quotes. DAYS=1-2000
+	draw) ## Many drawn days, with the worse ones and the summary that the manual quotes. DAYS=1-2000
 		cd test/suites/hpa && DAYS=${DAYS:-1-2000} long_test -run='^TestDrawnDays$' ./days ;;
 	twin) ## The operator alongside Kubernetes' HPA controller, in real time.
 		long_test ./test/suites/twin ;;
@@ -81,6 +84,10 @@ suite() {
 		use_apiserver
 		LIFECYCLE_SCRIPTS=${SCRIPTS:-1000} LIFECYCLE_SEED=${SEED:-2026} LIFECYCLE_BATCH=${BATCH:-125} LIFECYCLE_REDUCE=${REDUCE:-3} \
 			LIFECYCLE_EVENTS=${EVENTS:-} LIFECYCLE_OPERATOR=${OPERATOR:-} LIFECYCLE_REPLICAS=${REPLICAS:-1} long_test ./test/suites/lifecycle ;;
+
+	##@ After a deliberate change of a scaling rule:
+	record-days) ## Rewrite the record that test-days compares with. DAYS=731 adds or rewrites only those rows.
+		cd test/suites/hpa && go_test '' -run='^TestDrawnDays$' ./days -record ;;
 
 	##@ Benchmarks, for an idle machine:
 	bench) ## The Go benchmarks.

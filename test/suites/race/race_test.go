@@ -93,7 +93,8 @@ func (r *run) runRounds(rounds int) {
 	type job struct{ scenario, number int }
 	jobs := make(chan job)
 	var workers sync.WaitGroup
-	for n := range 12 * runtime.NumCPU() {
+	// Unlike NumCPU, GOMAXPROCS follows the CPU limit of a container.
+	for n := range 12 * runtime.GOMAXPROCS(0) {
 		namespace := fmt.Sprintf("race-%d", n)
 		require.NoError(r, r.client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}}))
 		workers.Go(func() {
