@@ -46,7 +46,7 @@ func TestKeepHPACounts(t *testing.T) {
 		u := bed.As(t, bed.Config)
 		require.NoError(t, u.Patch(t.Context(), deployment, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"replicas":2}}`))))
 		assert.Equal(t, count, *deployment.Spec.Replicas)
-		assert.Contains(t, strings.Join(u.Warnings(), "\n"), "HPA keda-hpa-web scales")
+		assert.Contains(t, strings.Join(u.Warnings(), "\n"), "a ScaledObject scales")
 	}
 
 	t.Run("keeps the count of a ScaledObject in a deploy", func(t *testing.T) { assertKept(t, 4) })
