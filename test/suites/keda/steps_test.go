@@ -166,10 +166,14 @@ func startRedis(tw *twins) { tw.broker().start(tw.T) }
 // scaleToZero does what kubectl scale --replicas=0 does.
 func scaleToZero(tw *twins) {
 	for _, side := range sides {
-		named := metav1.ObjectMeta{Namespace: tw.namespace, Name: side}
-		body := client.WithSubResourceBody(&autoscalingv1.Scale{ObjectMeta: named})
-		require.NoError(tw, tw.bed.Client.SubResource("scale").Update(tw.Context(), &appsv1.Deployment{ObjectMeta: named}, body))
+		tw.scale(side, 0)
 	}
+}
+
+func (tw *twins) scale(side string, replicas int32) {
+	named := metav1.ObjectMeta{Namespace: tw.namespace, Name: side}
+	body := client.WithSubResourceBody(&autoscalingv1.Scale{ObjectMeta: named, Spec: autoscalingv1.ScaleSpec{Replicas: replicas}})
+	require.NoError(tw, tw.bed.Client.SubResource("scale").Update(tw.Context(), &appsv1.Deployment{ObjectMeta: named}, body))
 }
 
 // deployZero applies a manifest that has replicas: 0.

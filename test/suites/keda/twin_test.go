@@ -20,6 +20,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -187,7 +188,7 @@ func (tw *twins) play() {
 			assert.Regexp(tw, s.because.note, notes, "step %d: a Review comment or a general note must name the difference", i)
 		}
 		if !tw.check(i, s, begin) {
-			tw.Log("a scrape has failed, which empties every signal until the next one:", tw.bed.PrometheusHas(tw.T, `min_over_time(up{job="services"}[15m]) == 0`))
+			tw.Log("a scrape has failed, which empties every signal until the next one:", tw.hasMissedScrape())
 			tw.logAutoscalers()
 			return
 		}
@@ -203,8 +204,9 @@ func (tw *twins) act(s step) {
 // check waits until both counts have settled, and compares them.
 func (tw *twins) check(i int, s step, begin time.Time) bool {
 	var theirs, ours history
-	settled := becomesTrue(tw.Context(), stepTimeout+s.delay, func() bool {
-		theirs, ours = tw.bed.recorder.since(tw.key(original), begin), tw.bed.recorder.since(tw.key(draft), begin)
+	theirBegin := begin
+	haveSettled := func() bool {
+		theirs, ours = tw.bed.recorder.since(tw.key(original), theirBegin), tw.bed.recorder.since(tw.key(draft), begin)
 		duration := 2 * quiet
 		if i > 0 && (len(theirs) == 1 || len(ours) == 1) && !s.isTransient {
 			duration = hold
@@ -213,8 +215,17 @@ func (tw *twins) check(i int, s step, begin time.Time) bool {
 		if s.flaps {
 			originalIsDone = theirs.hasReturnedTo(s.original)
 		}
-		return originalIsDone && ours.hasSettledAt(s.draft) && time.Since(begin) > duration
-	})
+		return originalIsDone && ours.hasSettledAt(s.draft) && time.Since(theirBegin) > duration
+	}
+	settled := becomesTrue(tw.Context(), stepTimeout+s.delay, haveSettled)
+	if !settled && tw.kedaOverlookedFailure(s, theirs) {
+		// KEDA has to hold the count for a whole step at its second attempt. The draft is judged over both.
+		tw.Logf("step %d: KEDA went %s while a trigger failed, so its count is restored once; a scrape has failed: %t", i, theirs, tw.hasMissedScrape())
+		tw.scale(original, s.original)
+		await(tw.T, "the restored count", func() bool { return len(tw.bed.recorder.since(tw.key(original), begin)) > len(theirs) })
+		theirBegin = time.Now()
+		settled = becomesTrue(tw.Context(), stepTimeout+s.delay, haveSettled)
+	}
 	summary := fmt.Sprintf("step %d: original %s; draft %s", i, theirs, ours)
 	tw.Log(summary)
 	if !assert.True(tw, settled, "%s; they should settle at %d and %d", summary, s.original, s.draft) {
@@ -230,6 +241,30 @@ func (tw *twins) check(i int, s step, begin time.Time) bool {
 		assert.WithinDuration(tw, theirs.last().at, ours.last().at, maxLag, summary)
 	}
 	return true
+}
+
+// kedaOverlookedFailure reports whether KEDA went to 0 instead of holding its count while a trigger fails. Its cooldown
+// runs on during a failure, so a single poll without an error is enough, and nothing brings the count back.
+//
+// A missed scrape causes such a poll, and so does a race in KEDA 2.21 that a test cannot prevent: a failed request of the
+// HPA closes the scalers' cache, and getScalerState treats ErrCacheClosed in a concurrent poll as an idle trigger.
+func (tw *twins) kedaOverlookedFailure(s step, theirs history) bool {
+	if !slices.Equal(theirs.counts(), []int32{s.original, 0}) {
+		return false
+	}
+	object := tw.autoscalers[original][len(tw.autoscalers[original])-1]
+	require.NoError(tw, tw.bed.Client.Get(tw.Context(), client.ObjectKeyFromObject(object), object))
+	var scaled struct {
+		Status struct {
+			Conditions []metav1.Condition `json:"conditions"`
+		} `json:"status"`
+	}
+	require.NoError(tw, runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, &scaled))
+	return slices.ContainsFunc(scaled.Status.Conditions, func(c metav1.Condition) bool { return c.Reason == "TriggerError" })
+}
+
+func (tw *twins) hasMissedScrape() bool {
+	return tw.bed.PrometheusHas(tw.T, `min_over_time(up{job="services"}[15m]) == 0`)
 }
 
 func (tw *twins) logAutoscalers() {
