@@ -33,14 +33,15 @@ type overlapError struct {
 }
 
 func (e *overlapError) Error() string {
-	remove := "kubectl delete validatingwebhookconfiguration " + e.other.Name
+	other := "ValidatingWebhookConfiguration " + e.other.Name
 	if release := e.other.Annotations["meta.helm.sh/release-name"]; release != "" {
-		remove = fmt.Sprintf("if its release has no other workloads: helm -n %s uninstall %s", e.other.Annotations["meta.helm.sh/release-namespace"], release)
+		other = fmt.Sprintf("Helm release %s in namespace %s", release, e.other.Annotations["meta.helm.sh/release-namespace"])
 	}
+	const replace = "replace the other as in docs/getting-started/install.md#an-installation-already-exists, which keeps your AutoScalers"
 	if e.watched == "" {
-		return fmt.Sprintf("another autoscale-operator runs in namespace %s; install this one into another namespace, or remove the other (%s)", e.own, remove)
+		return fmt.Sprintf("another autoscale-operator runs in namespace %s (%s); install this one into another namespace, or %s", e.own, other, replace)
 	}
-	return fmt.Sprintf("another autoscale-operator watches %s; set watchNamespaces of both so that they do not overlap, or remove the other (%s)", e.watched, remove)
+	return fmt.Sprintf("another autoscale-operator watches %s (%s); set watchNamespaces of both so that they do not overlap, or %s", e.watched, other, replace)
 }
 
 // checkInstalls returns an *overlapError if an older install overlaps with this one.

@@ -94,7 +94,7 @@ func TestOfTwoInstallsInOneNamespaceTheOlderOneRuns(t *testing.T) {
 	var overlap *overlapError
 	require.ErrorAs(t, err, &overlap)
 	for _, want := range []string{
-		"another autoscale-operator runs in namespace own-system", "into another namespace", "kubectl delete validatingwebhookconfiguration other",
+		"another autoscale-operator runs in namespace own-system", "into another namespace", "ValidatingWebhookConfiguration other",
 	} {
 		assert.ErrorContains(t, err, want)
 	}
@@ -107,13 +107,14 @@ func TestTheRefusalNamesTheOtherInstallAndTheWaysOut(t *testing.T) {
 	err := findOverlap([]admissionv1.ValidatingWebhookConfiguration{other}, &options{namespace: "mine"})
 	require.Error(t, err)
 	for _, want := range []string{
-		"another autoscale-operator watches namespaces bank, shop", "set watchNamespaces", "kubectl delete validatingwebhookconfiguration first",
+		"another autoscale-operator watches namespaces bank, shop", "set watchNamespaces", "ValidatingWebhookConfiguration first",
+		"install.md#an-installation-already-exists",
 	} {
 		assert.ErrorContains(t, err, want)
 	}
 	other.Annotations["meta.helm.sh/release-name"], other.Annotations["meta.helm.sh/release-namespace"] = "scaler", "platform"
 	err = findOverlap([]admissionv1.ValidatingWebhookConfiguration{other}, &options{namespace: "mine"})
-	assert.ErrorContains(t, err, "helm -n platform uninstall scaler")
+	assert.ErrorContains(t, err, "Helm release scaler in namespace platform")
 }
 
 func TestOtherInstallsAreLookedForInTheCluster(t *testing.T) {

@@ -208,19 +208,25 @@ starts. */ -}}
 {{- $release := index $annotations "meta.helm.sh/release-name" }}
 {{- $namespace := index $annotations "meta.helm.sh/release-namespace" }}
 {{- if and $theirs (eq (index $labels "app.kubernetes.io/name" | default "") "autoscale-operator") (or (ne ($release | default "") $.Release.Name) (ne ($namespace | default "") $.Release.Namespace)) }}
-{{- $other := printf "the autoscale-operator of release %q in namespace %q (ValidatingWebhookConfiguration %s)" ($release | default "unknown") ($namespace | default "unknown") .metadata.name }}
+{{- $other := printf "the autoscale-operator of release %q in namespace %q (ValidatingWebhookConfiguration %s)" $release ($namespace | default "unknown") .metadata.name }}
+{{- $goal := "To replace it, or if its namespace is gone" }}
+{{- if not $release }}
+{{- $other = printf "an autoscale-operator that Helm does not manage (ValidatingWebhookConfiguration %s)" .metadata.name }}
+{{- $goal = "To move it to Helm or replace it" }}
+{{- end }}
+{{- $replace := printf "%s, follow docs/getting-started/install.md#an-installation-already-exists, which keeps your AutoScalers" $goal }}
 {{- if eq ($namespace | default "") $.Release.Namespace }}
-{{- fail (printf "%s is installed in this namespace already; install this one into a namespace of its own" $other) }}
+{{- fail (printf "%s is installed in this namespace already. %s. To run both, install this one into a namespace of its own" $other $replace) }}
 {{- end }}
 {{- if eq $theirs "*" }}
-{{- fail (printf "%s watches all namespaces; two operators would work against each other. Uninstall it, or give it watchNamespaces that leave out what is for this one" $other) }}
+{{- fail (printf "%s watches all namespaces; two operators would work against each other. %s. To run both, give them watchNamespaces that do not overlap" $other $replace) }}
 {{- end }}
 {{- if not $.Values.watchNamespaces }}
-{{- fail (printf "%s watches the namespaces %s, and this one would watch all. Set watchNamespaces to others, or uninstall it" $other $theirs) }}
+{{- fail (printf "%s watches the namespaces %s, and this one would watch all. %s. To run both, set watchNamespaces to other namespaces" $other $theirs $replace) }}
 {{- end }}
 {{- range splitList "," $theirs }}
 {{- if has . $.Values.watchNamespaces }}
-{{- fail (printf "%s watches the namespace %s, which is in this one's watchNamespaces too. Each namespace has one operator" $other .) }}
+{{- fail (printf "%s watches the namespace %s, which is in this one's watchNamespaces too. Each namespace has one operator. %s. To run both, give them watchNamespaces that do not overlap" $other . $replace) }}
 {{- end }}
 {{- end }}
 {{- end }}

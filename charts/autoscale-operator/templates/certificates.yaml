@@ -1,6 +1,8 @@
 {{- if eq .Values.certificates.mode "cert-manager" }}
-{{- /* The lookup finds nothing in helm template, which knows no cluster. A parent chart may bring cert-manager along. */}}
-{{- if and .Chart.IsRoot (not (.Capabilities.APIVersions.Has "cert-manager.io/v1")) (lookup "v1" "Namespace" "" "default") }}
+{{- /* The lookup finds nothing in helm template, which knows no cluster. With --dry-run=server it works, but Helm 3's template
+still has the default capabilities, which name no kinds. A parent chart may bring cert-manager along. */}}
+{{- $discovered := .Capabilities.APIVersions.Has "apps/v1/Deployment" }}
+{{- if and .Chart.IsRoot $discovered (not (.Capabilities.APIVersions.Has "cert-manager.io/v1")) (lookup "v1" "Namespace" "" "default") }}
 {{- fail "certificates.mode is cert-manager, but the cluster does not have cert-manager. Install it first, or set certificates.mode to generated or provided (docs/reference/configuration.md#certificates)" }}
 {{- end }}
 {{- $name := include "autoscale-operator.fullname" . }}

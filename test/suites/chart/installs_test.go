@@ -90,6 +90,8 @@ func TestAnInstallThatOverlapsIsRefused(t *testing.T) {
 			}
 			require.ErrorContains(t, err, tc.want)
 			assert.ErrorContains(t, err, `release "one" in namespace "one" (ValidatingWebhookConfiguration one-autoscale-operator)`)
+			assert.ErrorContains(t, err, "install.md#an-installation-already-exists")
+			assert.NotRegexp(t, `(?i)\b(uninstall|delete)\b`, err.Error())
 		})
 	}
 }
@@ -108,13 +110,17 @@ func TestANamespaceThatIsMissingIsRefused(t *testing.T) {
 }
 
 func TestMissingCertManager(t *testing.T) {
-	cluster := chart.Release{Stored: []*unstructured.Unstructured{namespace("default")}}
+	cluster := chart.Release{Stored: []*unstructured.Unstructured{namespace("default")}, APIVersions: []string{"apps/v1/Deployment"}}
 	t.Run("is reported with the value to set", func(t *testing.T) {
 		_, err := chart.Render(cluster, nil)
 		assert.ErrorContains(t, err, "Install it first, or set certificates.mode")
 	})
 	t.Run("does not matter in another mode", func(t *testing.T) {
 		_, err := chart.Render(cluster, chart.Set("certificates.mode=generated"))
+		assert.NoError(t, err)
+	})
+	t.Run("is not inferred from Helm's default capabilities", func(t *testing.T) {
+		_, err := chart.Render(chart.Release{Stored: cluster.Stored}, nil)
 		assert.NoError(t, err)
 	})
 	t.Run("does not matter to helm template", func(t *testing.T) {

@@ -5,4 +5,5 @@
 // TestUpgrade compiles the released operators and needs the build tag release (make test-upgrade).
 // The objects that they stored are kept in testdata, where TestStoredObjects checks them in CI.
 // TestTutorial follows docs/getting-started/tutorial.md, from make deploy on.
+// TestExistingInstallation follows the procedures of docs/getting-started/install.md with both Helms.
 package upgrade

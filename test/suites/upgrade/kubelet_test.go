@@ -35,6 +35,8 @@ type kubelet struct {
 	// images maps an image tag to the operator's binary.
 	images map[string]string
 	dir    string
+	// hasControllers leaves the Deployment's status to Kubernetes.
+	hasControllers bool
 
 	template corev1.PodTemplateSpec
 	pod      *process.Process
@@ -56,18 +58,30 @@ func (k *kubelet) stopPod() error {
 	return k.pod.Stop()
 }
 
+func (k *kubelet) removePod() error {
+	k.service.endpoint.Store(nil)
+	err := k.stopPod()
+	k.pod = nil
+	k.template = corev1.PodTemplateSpec{}
+	return err
+}
+
 func (k *kubelet) sync(ctx context.Context) error {
-	d := &appsv1.Deployment{}
-	if err := k.client.Get(ctx, client.ObjectKey{Namespace: chart.Namespace, Name: chart.Name}, d); err != nil {
-		return client.IgnoreNotFound(err)
+	var operators appsv1.DeploymentList
+	if err := k.client.List(ctx, &operators, client.InNamespace(chart.Namespace)); err != nil {
+		return err
 	}
-	if d.Status.ObservedGeneration == d.Generation {
-		return nil
+	if len(operators.Items) == 0 {
+		return k.removePod()
 	}
+	d := &operators.Items[0]
 	if !equality.Semantic.DeepEqual(k.template, d.Spec.Template) {
 		if err := k.replacePod(ctx, d); err != nil {
 			return err
 		}
+	}
+	if k.hasControllers || d.Status.ObservedGeneration == d.Generation {
+		return nil
 	}
 	before, replicas := d.DeepCopy(), *d.Spec.Replicas
 	d.Status = appsv1.DeploymentStatus{
@@ -81,7 +95,7 @@ func (k *kubelet) sync(ctx context.Context) error {
 }
 
 func (k *kubelet) replacePod(ctx context.Context, d *appsv1.Deployment) error {
-	spec, name := &d.Spec.Template.Spec, fmt.Sprintf("pod-%d", d.Generation)
+	spec, name := &d.Spec.Template.Spec, fmt.Sprintf("pod-%.8s-%d", d.UID, d.Generation)
 	root := filepath.Join(k.dir, name)
 	args, err := k.mountVolumes(ctx, spec, root)
 	if err != nil {

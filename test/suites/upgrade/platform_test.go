@@ -55,23 +55,31 @@ type platform struct {
 // newPlatform starts a cluster that can run the checkout's operator and the given ones, by image tag.
 func newPlatform(t *testing.T, released map[string]string) *platform {
 	t.Helper()
+	return newPlatformWithNodes(t, released, nil)
+}
+
+// newPlatformWithNodes also runs Kubernetes' controllers and gives workloads pods, unless nodes is nil.
+func newPlatformWithNodes(t *testing.T, released map[string]string, nodes *cluster.Nodes) *platform {
+	t.Helper()
 	manager, err := binaries.Checkout(t.Context(), os.Stderr, "./cmd/manager")
 	require.NoError(t, err)
 	images := map[string]string{currentTag: manager}
 	maps.Copy(images, released)
 	p := &platform{T: t, metrics: fixture.NewMetricServer(t)}
-	p.tools, err = binaries.Build(t.Context(), os.Stderr, binaries.Etcd, binaries.KubeAPIServer, binaries.Kubectl)
+	options := cluster.Options{Dir: filepath.Join(t.TempDir(), "cluster"), Nodes: nodes}
+	p.tools, err = binaries.Build(t.Context(), os.Stderr, append(options.Tools(), binaries.Kubectl)...)
 	require.NoError(t, err)
+	options.Binaries = p.tools
 
 	webhooks := startService(t)
-	p.cluster, err = cluster.Start(t.Context(), cluster.Options{Dir: filepath.Join(t.TempDir(), "cluster"), Binaries: p.tools})
+	p.cluster, err = cluster.Start(t.Context(), options)
 	require.NoError(t, err)
 	t.Cleanup(func() { assert.NoError(t, p.cluster.Stop()) })
 	config := p.cluster.Config()
 	config.WarningHandler = rest.NoWarnings{}
 	p.client, err = client.NewWithWatch(config, client.Options{Scheme: env.Scheme})
 	require.NoError(t, err)
-	p.startKubelet(&kubelet{cluster: p.cluster, client: p.client, service: webhooks, images: images, dir: t.TempDir()})
+	p.startKubelet(&kubelet{cluster: p.cluster, client: p.client, service: webhooks, images: images, dir: t.TempDir(), hasControllers: nodes != nil})
 	p.createNamespace(tenant)
 	return p
 }
