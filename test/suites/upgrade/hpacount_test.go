@@ -11,12 +11,14 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	autoscalingv1 "k8s.io/api/autoscaling/v1"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/test/env/builders"
+	"example.com/platform/autoscale-operator/test/env/install"
 	"example.com/platform/autoscale-operator/test/env/release"
 )
 
@@ -24,6 +26,8 @@ const (
 	withHPACounts = "--set=guard.keepHPACounts=true"
 	// keptByHPA is a Deployment whose count an HPA sets and the guard keeps.
 	keptByHPA = "kept-by-hpa"
+	// pausedByKEDA is a Deployment whose ScaledObject is paused, and therefore has no HPA.
+	pausedByKEDA = "paused-by-keda"
 )
 
 func (p *platform) storeHPACount() {
@@ -41,6 +45,27 @@ func (p *platform) requireHPACount() {
 	higher := *deployment.Spec.Replicas + 1
 	p.scaleAsHPA(higher)
 	p.deployWithoutEffect(keptByHPA, 2, higher)
+}
+
+func (p *platform) storePausedScaledObject() {
+	deployment := builders.Deployment(tenant, pausedByKEDA, 8)
+	deployment.Labels = map[string]string{"autoscale.example.com/keep-count": "true"}
+	p.create(deployment)
+	output, err := p.kubectl("create", "--namespace="+tenant, "--filename=testdata/paused-scaledobject.yaml")
+	require.NoError(p, err, output)
+	p.deployWithoutEffect(pausedByKEDA, 2, 8)
+}
+
+// requirePausedScaledObject checks that the workload can be scaled by hand, and that a deploy does not undo that.
+func (p *platform) requirePausedScaledObject(replicas int32) {
+	p.Helper()
+	p.scaleByHand(pausedByKEDA, replicas)
+	p.deployWithoutEffect(pausedByKEDA, 2, replicas)
+}
+
+func (p *platform) installCRDs(all ...*apiextensionsv1.CustomResourceDefinition) {
+	p.Helper()
+	require.NoError(p, install.ApplyCRDs(p.Context(), p.cluster.Config(), all))
 }
 
 // rollBackWithKeptHPACount checks that a release without guard.keepHPACounts does not take an HPA's entry for a claim.

@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/stretchr/testify/require"
@@ -86,7 +87,8 @@ var rollbackEnds = map[release.Commit]string{
 	release.Third:  "## Roll back to a57352c",
 	release.Fourth: "## Roll back to 11455b0",
 	release.Fifth:  "## Roll back to 0.2.0",
-	release.Latest: "## Roll back to 0.3.0",
+	release.Sixth:  "## Roll back to 0.3.0",
+	release.Latest: "## Roll back to 0.4.0",
 }
 
 // prepareRollback runs the manual's commands for a rollback to a release, in their order. They need jq.
@@ -100,7 +102,7 @@ func (p *platform) prepareRollback(to release.Commit) (output string) {
 	sections, _, found := strings.Cut(sections, end)
 	require.True(p, found, "the manual has no heading %q", end)
 	blocks := strings.Split(sections, "```sh elsewhere\n")[1:]
-	if to != release.Fifth && to != release.Latest {
+	if slices.Index(release.All, to) < slices.Index(release.All, release.Fifth) {
 		require.NotEmpty(p, blocks)
 	}
 	var script strings.Builder

@@ -21,6 +21,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/test/env/builders"
+	"example.com/platform/autoscale-operator/test/env/crds"
 	"example.com/platform/autoscale-operator/test/env/release"
 )
 
@@ -78,6 +79,10 @@ func TestUpgrade(t *testing.T) {
 		"from the fifth release with --reuse-values and a three-way merge": {
 			from: release.Fifth, flags: []string{laterValues, withStatefulSets, threeWayMerge}, reuseValues: true,
 		},
+		"from the sixth release": {from: release.Sixth, flags: []string{laterValues, withStatefulSets, withHPACounts}},
+		"from the sixth release with --reuse-values and a three-way merge": {
+			from: release.Sixth, flags: []string{laterValues, withStatefulSets, withHPACounts, threeWayMerge}, reuseValues: true,
+		},
 		"from the latest release": {from: release.Latest, flags: []string{laterValues, withStatefulSets, withHPACounts}},
 		"from the latest release with --reuse-values and a three-way merge": {
 			from: release.Latest, flags: []string{laterValues, withStatefulSets, withHPACounts, threeWayMerge}, reuseValues: true,
@@ -98,7 +103,13 @@ type trial struct {
 // install installs the release, and stores what users of any release can have.
 func (s scenario) install(t *testing.T, temporary ...string) *trial {
 	t.Helper()
+	// The CRD may have to be downloaded, which the platform's proxy setting would prevent.
+	scaledObjects, err := crds.ScaledObject(t.Context())
+	require.NoError(t, err)
 	p := newPlatform(t, map[string]string{string(s.from): s.from.Build(t, "manager")})
+	if s.hasPausedScaledObjects() {
+		p.installCRDs(scaledObjects)
+	}
 	p.metrics.Value(storedDemand * perReplica)
 	p.helm("install", append(s.flags, s.from.Chart(t), "--create-namespace", "--set=image.tag="+string(s.from), p.endpoints("main"))...)
 	if s.upgradedBefore {
@@ -127,6 +138,11 @@ func (s scenario) hasRecordsAndKeptPauses() bool {
 
 // hasHPACountsAndRaises reports whether the release stores what version 0.4.0 added.
 func (s scenario) hasHPACountsAndRaises() bool { return slices.Contains(s.flags, withHPACounts) }
+
+// hasPausedScaledObjects reports whether the release keeps their counts, which version 0.5.0 added.
+func (s scenario) hasPausedScaledObjects() bool {
+	return slices.Index(release.All, s.from) > slices.Index(release.All, release.Sixth)
+}
 
 func (s scenario) hasProfiles() bool { return slices.Contains(s.flags, laterValues) }
 
@@ -212,6 +228,9 @@ func (s scenario) runWithIdleWorkloads(t *testing.T) {
 		p.storeHPACount()
 		p.storeRaise()
 	}
+	if s.hasPausedScaledObjects() {
+		p.storePausedScaledObject()
+	}
 	before := p.snapshot()
 	p.record(s.from)
 	assertNoDips := p.watchForDips()
@@ -225,6 +244,9 @@ func (s scenario) runWithIdleWorkloads(t *testing.T) {
 	if s.hasHPACountsAndRaises() {
 		p.requireHPACount()
 		p.requireRaise()
+	}
+	if s.hasPausedScaledObjects() {
+		p.requirePausedScaledObject(9)
 	}
 	p.requireProfilesPerPod(endpoint)
 	p.requireWakingAndSleeping()
@@ -245,6 +267,9 @@ func (s scenario) runWithIdleWorkloads(t *testing.T) {
 	if s.hasHPACountsAndRaises() {
 		p.requireHPACount()
 		p.requireRaise()
+	}
+	if s.hasPausedScaledObjects() {
+		p.requirePausedScaledObject(10)
 	}
 	p.requireScaling(singleEvent)
 	p.requireScaling(manifestZero)
