@@ -17,7 +17,7 @@ import (
 const (
 	warnTargetInBytes = "spec.metrics[%d]: the target is %g bytes for each pod, so the count goes to the maximum; write it in Mi or Gi, such as 512Mi"
 	warnTargetInCores = "spec.metrics[%d]: the target is %g cores for each pod, so this metric calls for hardly any replicas; " +
-		"write %gm if you mean millicores, or use a target that is a percentage of the request"
+		"write it in millicores, such as 500m, or use a target that is a percentage of the request"
 )
 
 const (
@@ -41,7 +41,7 @@ func targetUnitWarnings(a *v1alpha1.AutoScaler, i int, measure *scaling.PodMetri
 	case measure.Memory && target < implausibleBytes:
 		return []string{fmt.Sprintf(warnTargetInBytes, i, target)}
 	case !measure.Memory && target >= implausibleCores && target >= implausibleRequestMultiple*requestedCores(pod(), request):
-		return []string{fmt.Sprintf(warnTargetInCores, i, target, target)}
+		return []string{fmt.Sprintf(warnTargetInCores, i, target)}
 	}
 	return nil
 }
