@@ -83,6 +83,10 @@ func TestValidateOnServer(t *testing.T) {
 	const rejected, unchecked = "error: .*AutoScaler holder", "not checked: 1 object against the cluster: .*"
 	second := fmt.Sprintf(hpa, "new", "held")
 	overlay := "resources: [a.yaml]\nnamespace: " + h.namespace
+	counted := func(name, kustomization string) files {
+		return files{"a.yaml": "{apiVersion: apps/v1, kind: Deployment, metadata: {name: " + name + "}, spec: {replicas: 2}}", "kustomization.yaml": kustomization}
+	}
+	const setsReplicas = `(?s)"holder" in the cluster owns this count.* 1 error`
 	for name, tc := range map[string]struct {
 		files files
 		args  []string
@@ -103,6 +107,10 @@ func TestValidateOnServer(t *testing.T) {
 			},
 			[]string{namespace}, 0, "not checked: 4 objects against the cluster",
 		},
+		"finds a count under its rendered name": {counted("eld", overlay+"\nnamePrefix: h"), nil, 1, setsReplicas},
+		"reports that count once":               {counted("held", "resources: [a.yaml]"), []string{namespace}, 1, setsReplicas},
+		"passes a count in another namespace":   {counted("held", "resources: [a.yaml]\nnamespace: staging"), []string{namespace}, 0, " 0 errors"},
+		"names a count that does not render":    {counted("held", overlay+"\npatches: [{patch: x}]"), []string{namespace}, 0, unchecked + "did not render"},
 		"names a chart": {
 			files{"Chart.yaml": "{apiVersion: v2, name: web, version: 1.0.0}", "templates/hpa.yaml": second},
 			[]string{namespace, "--render-charts"}, 0, "not checked: 1 chart against the cluster: Chart.yaml; pipe the output of your helm template",

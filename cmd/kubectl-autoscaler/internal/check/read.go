@@ -56,6 +56,7 @@ func (r *repository) read(ctx context.Context, o *Options, stdin io.Reader) (*co
 		return isOurs(apiVersion, kind) || lint.IsAutoscaler(apiVersion, kind) || (o.Server && r.isForeignAutoscaler(apiVersion, kind))
 	}
 	survey := kustomize.Survey{Related: options.Related, IsPartial: true, Earlier: builds, Others: fromCharts}
+	survey.RendersAll = o.Server // any workload may have an AutoScaler in the cluster
 	survey.LackingRequests = func(documents []*manifest.Document) map[string]bool {
 		return r.lackingRequests(slices.Concat(documents, fromCharts))
 	}

@@ -66,9 +66,9 @@ func (o *Options) Run(ctx context.Context, streams cli.Streams) (*Report, error)
 	if len(items)+len(files.surveyed) == 0 && !selector.Empty() {
 		return nil, fmt.Errorf("no object to check has the labels %s", selector)
 	}
-	var foreign []*item
+	var fromServer []*item
 	if o.Server {
-		foreign, err = o.checkOnServer(ctx, r, files, items)
+		fromServer, err = o.checkOnServer(ctx, r, files, items)
 	}
 	faults := slices.DeleteFunc(r.linter.Run(), func(f lint.Finding) bool { return isLeftOut(f.Document) })
 	for _, d := range files.surveyed {
@@ -77,7 +77,7 @@ func (o *Options) Run(ctx context.Context, streams cli.Streams) (*Report, error)
 	}
 	compared, uncompared := r.linter.Coverage()
 	markUnscaled(items, slices.Concat(compared, uncompared))
-	report := newReport(files, slices.Concat(r.addFaults(items, faults), foreign))
+	report := newReport(files, r.addFaults(slices.Concat(items, fromServer), faults))
 	report.addCoverage(files.set, slices.DeleteFunc(compared, isLeftOut), slices.DeleteFunc(uncompared, isLeftOut))
 	return report, err
 }

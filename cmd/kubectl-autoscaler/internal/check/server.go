@@ -25,7 +25,6 @@ import (
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/manifest"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/kube"
-	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/lint"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
 )
 
@@ -52,7 +51,7 @@ type server struct {
 }
 
 // checkOnServer adds the cluster's findings to the items, and what it leaves out to the files' unread input. It returns
-// the items of other projects' autoscalers, and an error if some of the operator's objects could not be checked.
+// the items that admission's view lacks, and an error if some of the operator's objects could not be checked.
 func (o *Options) checkOnServer(ctx context.Context, r *repository, files *contents, items []*item) ([]*item, error) {
 	config, err := o.Kube.RESTConfig()
 	if err != nil {
@@ -64,32 +63,30 @@ func (o *Options) checkOnServer(ctx context.Context, r *repository, files *conte
 		return nil, err
 	}
 	err = s.checkAdmitted(ctx, r, items)
-	var foreign []*item
+	added := s.checkCounts(ctx, r, files, items)
 	// Admission's view lacks the output of a kustomization that has none of the operator's kinds.
 	for _, d := range files.surveyed {
 		switch {
 		case d.Rendering().Chart != "":
 			s.unchecked = append(s.unchecked, manifest.Unread{Position: manifest.Position{File: d.Origin.Generator}, Cause: manifest.ChartNotOnServer})
 		case r.isForeignAutoscaler(d.Object.GetAPIVersion(), d.Object.GetKind()):
-			foreign = append(foreign, s.checkForeign(ctx, r, d))
+			added = append(added, s.checkForeign(ctx, r, d))
 		}
 	}
 	files.set.Unread = append(files.set.Unread, s.unchecked...)
-	return foreign, cmp.Or(err, ctx.Err())
+	return added, cmp.Or(err, ctx.Err())
 }
 
 func (s *server) skip(i *item, why string) {
 	s.unchecked = append(s.unchecked, manifest.Unread{Position: i.Position, Cause: manifest.NotOnServer, Detail: i.name + ": " + why})
 }
 
-// checkAdmitted dry-runs each of the operator's objects, and looks for the AutoScalers of the workloads.
+// checkAdmitted dry-runs each of the operator's objects.
 func (s *server) checkAdmitted(ctx context.Context, r *repository, items []*item) error {
 	var failed []error
 	for _, i := range items {
 		switch {
 		case i.Rendering().Chart != "": // the name and the namespace of its release are only guessed
-		case i.unmatched != nil:
-			s.checkReplicas(ctx, r.linter, i)
 		case i.hasPlaceholder:
 			s.skip(i, "it contains a variable")
 		case i.kind != nil:
@@ -103,35 +100,6 @@ func (s *server) checkAdmitted(ctx context.Context, r *repository, items []*item
 		return fmt.Errorf("%w (and %s more; the report has a note for each)", failed[0], human.Count(len(failed)-1, "object"))
 	}
 	return errors.Join(failed...)
-}
-
-// checkReplicas notes the replica count in a manifest if the workload's AutoScaler is only in the cluster. An account
-// that may not list AutoScalers still passes.
-func (s *server) checkReplicas(ctx context.Context, linter *lint.Linter, i *item) {
-	d, id := i.unmatched, i.unmatched.id()
-	all, listed := s.autoScalers[id.namespace]
-	if !listed {
-		var list v1alpha1.AutoScalerList
-		err := s.connErr
-		if err == nil {
-			err = s.client.List(ctx, &list, client.InNamespace(id.namespace))
-		}
-		if err != nil {
-			s.listErrors[id.namespace] = err
-			i.addFinding(LevelNote, RuleServer, d.kind.ReplicasField(), "whether an AutoScaler owns this count is unknown: "+err.Error())
-		}
-		all, s.autoScalers[id.namespace] = list.Items, list.Items
-	}
-	if err := s.listErrors[id.namespace]; err != nil {
-		s.skip(i, err.Error())
-	}
-	for n := range all {
-		if a := &all[n]; !a.Spec.DryRun && targetOf(a) == id && linter.ResetsCount(a, d.Document) {
-			message := fmt.Sprintf("AutoScaler %q in the cluster owns this count, but %s", a.Name, linter.CountAdvice(a, d.Document))
-			i.addFinding(LevelNote, RuleServer, d.kind.ReplicasField(), message).Check = lint.SetsReplicas
-			return
-		}
-	}
 }
 
 // dryRun records a refusal as findings. It returns an error only if the object could not be checked.

@@ -130,6 +130,8 @@ func TestUnreadSettings(t *testing.T) {
 		"release.tf":     {`resource "helm_release" "web" {}`, "helm-release"},
 		"autoscale.sh":   {"kubectl -n shop autoscale deployment web --max=5", "file"},
 		"validate.sh":    {"kubectl autoscaler validate .\n# kubectl autoscale deployment web", ""},
+		"web-1.0.0.tgz":  {"\x1f\x8b\x00", "path"},
+		"backup.tgz":     {"\x1f\x8b\x00", ""},
 		"off.yaml":       {"autoscaling:\n  cpu: 70\n  maxReplicas: 5\n  enabled: false", ""},
 		"other-key.yaml": {"autoscaling:\n  cpu: 70\ningress:\n  enabled: true", ""},
 		"empty-key.yaml": {"autoscaling:\nmax: 5", ""},

@@ -58,6 +58,8 @@ type renderer struct {
 	rendered map[string]bool
 	// isLenient turns the errors of kustomizations into notes.
 	isLenient bool
+	// rendersAll treats every kustomization as related.
+	rendersAll bool
 	// related has the files whose kustomizations are rendered even if they do not involve our kinds.
 	related map[string]bool
 	// limitRanges has the files with a LimitRange, and postponed the kustomizations that are wanted only for those.

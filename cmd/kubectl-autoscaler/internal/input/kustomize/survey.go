@@ -27,6 +27,8 @@ type Survey struct {
 	// IsPartial renders a kustomization without the resources that are remote or missing, such as a Secret that is kept
 	// out of the repository. It adds no note about them, because Render does.
 	IsPartial bool
+	// RendersAll also renders the kustomizations that are unrelated to any autoscaler among the files.
+	RendersAll bool
 	// Earlier are the results of Render for the same files, which are reused.
 	Earlier []Build
 	// Others are passed to Related along with the set's documents.
@@ -39,6 +41,7 @@ func (s Survey) Expand(ctx context.Context, source *manifest.Source, set *manife
 	r := newRenderer(source, set, s.IsPartial)
 	r.related, r.earlier = map[string]bool{}, map[string][]*manifest.Document{}
 	r.limitRanges, r.lackingRequests = map[string]bool{}, s.LackingRequests
+	r.rendersAll = s.RendersAll
 	for _, d := range s.Related(slices.Concat(set.Documents, s.Others)) {
 		if isLimitRange(d) && s.LackingRequests != nil {
 			r.limitRanges[r.paths.real(d.File)] = true
@@ -69,7 +72,7 @@ func (r *renderer) markUnused() {
 
 // isWanted reports whether a kustomization's own files involve our kinds, or are related to them.
 func (r *renderer) isWanted(k *kustomization) bool {
-	return k.isOurs || slices.ContainsFunc(k.resources, func(file string) bool { return r.related[file] })
+	return r.rendersAll || k.isOurs || slices.ContainsFunc(k.resources, func(file string) bool { return r.related[file] })
 }
 
 func (k *kustomization) removeAbsentResources(spec *types.Kustomization) {

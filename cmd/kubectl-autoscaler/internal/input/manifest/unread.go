@@ -43,7 +43,7 @@ const (
 	ChartNotOnServer Cause = "chart-server"
 	// NotOnServer: the object was read, but could not be checked against the cluster.
 	NotOnServer Cause = "server"
-	// UnreadPath: it cannot be opened, or is a link to a folder outside the given paths.
+	// UnreadPath: it cannot be opened, is a packaged chart, or is a link to a folder outside the given paths.
 	UnreadPath Cause = "path"
 )
 
@@ -181,6 +181,10 @@ func (s *Source) trackOtherFormat(set *Set, folder, path string, entry fs.DirEnt
 		s.trackLink(set, path)
 		return
 	}
+	if isPackagedChart(path) {
+		set.Unread = append(set.Unread, Unread{Position: Position{File: path}, Cause: UnreadPath, Detail: "a packaged chart is checked only if you unpack it"})
+		return
+	}
 	if info, err := entry.Info(); err == nil && (!info.Mode().IsRegular() || info.Size() > MaxDocument) {
 		return
 	}
@@ -190,6 +194,19 @@ func (s *Source) trackOtherFormat(set *Set, folder, path string, entry fs.DirEnt
 	case bytes.IndexByte(text, 0) < 0:
 		s.trackFile(set, path, text, isHelmTemplate(path, text))
 	}
+}
+
+// packagePattern matches the names that helm package gives its archives.
+var packagePattern = regexp.MustCompile(`-v?\d+\.\d+\.\d+.*\.tgz$`)
+
+// isPackagedChart is false for a dependency, which is rendered with its parent.
+func isPackagedChart(path string) bool {
+	if !packagePattern.MatchString(filepath.Base(path)) {
+		return false
+	}
+	dir := filepath.Dir(path)
+	_, err := os.Stat(filepath.Join(dir, "..", "Chart.yaml"))
+	return filepath.Base(dir) != "charts" || err != nil
 }
 
 // trackLink records a link to a folder that no walk reaches.
