@@ -26,7 +26,9 @@ const (
 )
 
 // lastPodSeeds are the days of the full draw on which only the operator loses the last serving pod.
-var lastPodSeeds = []uint64{}
+var lastPodSeeds = []uint64{
+	721, // Both pods that the load requires are evicted, while the HPA still has spare ones.
+}
 
 // TestDrawnDays compares each day with its row in the record, if it has one, and the whole draw with the HPA.
 func TestDrawnDays(t *testing.T) {
