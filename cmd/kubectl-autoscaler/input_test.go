@@ -97,7 +97,7 @@ func TestInput(t *testing.T) {
 	for kind, group := range map[string]string{"hpa": "autoscaling", "scaledobject": "keda.sh", "autoscaler": "autoscale.example.com"} {
 		t.Run(kind, func(t *testing.T) {
 			wanted, decoy := manifestOf(kind, "wanted"), manifestOf(kind, "decoy")
-			inBlog := strings.NewReplacer("shop", "blog", "app: wanted", "app: wanted, team: news").Replace
+			inBlog := strings.NewReplacer("namespace: shop", "namespace: blog", "app: wanted", "app: wanted, team: news").Replace
 			workload := manifestOf("deployment", "wanted")
 			server := useCluster(t, operatedService, wanted, decoy, inBlog(wanted), workload, inBlog(workload), manifestOf("deployment", "decoy"))
 			t.Chdir(t.TempDir())

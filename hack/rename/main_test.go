@@ -134,7 +134,9 @@ func TestSpellings(t *testing.T) {
 		require.NoError(t, err)
 		require.Contains(t, files, "go.mod")
 		replacer := names.Replacer(current, names.Names{Group: "group", Module: "module"})
-		searches := []*regexp.Regexp{anySpelling(current.Group), anySpelling(current.Module)}
+		host, _, _ := strings.Cut(current.Module, "/")
+		hostAsPrefix := regexp.MustCompile(`prefix\(.*"` + regexp.QuoteMeta(host) + `/?"`)
+		searches := []*regexp.Regexp{anySpelling(current.Group), anySpelling(current.Module), hostAsPrefix}
 		for _, file := range files {
 			data, err := os.ReadFile(filepath.Join(root, file))
 			if os.IsNotExist(err) { // Its deletion is not yet committed.

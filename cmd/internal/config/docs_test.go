@@ -85,7 +85,7 @@ func keys(of reflect.Type) []string {
 			continue
 		}
 		path := element(f.Type).PkgPath() // a struct without a name has none
-		ours := path == "" || strings.HasPrefix(path, "example.com/")
+		ours := path == "" || strings.HasPrefix(path, "example.com/platform/autoscale-operator/")
 		if ours {
 			all = append(all, keys(f.Type)...)
 		}

@@ -202,7 +202,7 @@ func TestPatch(t *testing.T) {
 		flag := patchFlag(t, patchHead+"spec: {podWarmupSeconds: 60}\n---\n"+patchHead+"metadata: {name: api, namespace: shop}\nspec: {podWarmupSeconds: 90}")
 		out, messages, _ := run(t, hpa+"---\n"+strings.ReplaceAll(hpa, "web", "api"), flag)
 		assert.Regexp(t, `(?s)minReplicas: 3.*podWarmupSeconds: 60.*---.*minReplicas: 3.*podWarmupSeconds: 90`, out, messages)
-		assert.NotContains(t, out, "shop")
+		assert.NotContains(t, out, "namespace: shop")
 	})
 	t.Run("cannot end a trial", func(t *testing.T) {
 		out, _, _ := run(t, hpa, "--trial", patchFlag(t, patchHead+"spec: {dryRun: false}"))
