@@ -283,7 +283,7 @@ func TestADeployOfZeroAfterAWake(t *testing.T) {
 		h.requireWakes("web")
 		output, err := h.applyManifest(0, asArgoCD...)
 		require.NoError(t, err, output)
-		assert.Contains(t, output, "to stop it, run: kubectl")
+		assert.Contains(t, output, "to stop it until someone scales it up again, run: kubectl")
 		assert.Equal(t, int32(3), h.replicas())
 	})
 	t.Run("keeps the count, and only once", func(t *testing.T) {

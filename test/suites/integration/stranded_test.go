@@ -140,7 +140,7 @@ func TestLeavingAnIdleWorkload(t *testing.T) {
 		err := h.as(deployer).Create(t.Context(), builders.HPA(h.namespace, "other", "web"))
 		require.Error(t, err)
 		_, advice, _ := strings.Cut(err.Error(), ": kubectl ")
-		command, _, _ := strings.Cut(advice, ". If the operator is down")
+		command, _, _ := strings.Cut(advice, " (this can outlast")
 		h.mustKubectl(strings.Fields(strings.ReplaceAll(command, "'", ""))...)
 		h.poll()
 		assert.Equal(t, int32(2), h.replicas())
