@@ -249,7 +249,9 @@ func (tw *twins) check(i int, s step, begin time.Time) bool {
 // A missed scrape causes such a poll, and so does a race in KEDA 2.21 that a test cannot prevent: a failed request of the
 // HPA closes the scalers' cache, and getScalerState treats ErrCacheClosed in a concurrent poll as an idle trigger.
 func (tw *twins) kedaOverlookedFailure(s step, theirs history) bool {
-	if !slices.Equal(theirs.counts(), []int32{s.original, 0}) {
+	// If the HPA reads the gap first, it lowers the count to 1 on the way.
+	counts := theirs.counts()
+	if !slices.Equal(counts, []int32{s.original, 0}) && !slices.Equal(counts, []int32{s.original, 1, 0}) {
 		return false
 	}
 	object := tw.autoscalers[original][len(tw.autoscalers[original])-1]
