@@ -91,7 +91,7 @@ func copyInto[K comparable, T interface{ DeepCopyInto(T) }](from map[K]T, key K,
 }
 
 // List returns the admitted AutoScalers of a namespace. For a target it returns only the first candidate,
-// because the object being checked is always last in line.
+// because the object being checked is always last in line, unless the caller counts them up to a limit.
 func (w *store) List(_ context.Context, list client.ObjectList, opts ...client.ListOption) error {
 	all, ok := list.(*v1alpha1.AutoScalerList)
 	if !ok {
@@ -103,14 +103,20 @@ func (w *store) List(_ context.Context, list client.ObjectList, opts ...client.L
 	if o.FieldSelector != nil {
 		target, byTarget = o.FieldSelector.RequiresExactMatch(binding.AutoScalerTarget)
 	}
+	line := w.byNamespace[o.Namespace]
 	if byTarget {
-		line := w.byTarget[targetID{o.Namespace, workload.Key(target)}]
+		line = w.byTarget[targetID{o.Namespace, workload.Key(target)}]
+	}
+	if byTarget && o.Limit == 0 {
 		if first := slices.IndexFunc(line, w.isCandidate); first >= 0 {
 			all.Items = append(all.Items, *line[first].DeepCopy())
 		}
 		return nil
 	}
-	for _, a := range w.byNamespace[o.Namespace] {
+	for _, a := range line {
+		if o.Limit > 0 && int64(len(all.Items)) == o.Limit {
+			break
+		}
 		if !w.refused[a.UID] {
 			all.Items = append(all.Items, *a.DeepCopy())
 		}

@@ -257,6 +257,32 @@ func TestManyAutoScalersAreAnsweredInTime(t *testing.T) {
 	}
 }
 
+func TestLimitPerWorkload(t *testing.T) {
+	for name, tc := range map[string]struct {
+		last string
+		code int
+	}{
+		"rejects an eleventh that is a dry run": {autoscaler("last", "web", "dryRun: true"), cli.ExitFound},
+		"rejects an eleventh that waits":        {autoscaler("last", "web", "claimPolicy: Wait"), cli.ExitFound},
+		"counts a repeated name once":           {autoscaler("dry-0", "web", "dryRun: true"), cli.ExitOK},
+		"counts each workload on its own":       {autoscaler("last", "api"), cli.ExitOK},
+	} {
+		t.Run(name, func(t *testing.T) {
+			documents := []string{profile, autoscaler("web", "web")}
+			for i := range 9 {
+				documents = append(documents, autoscaler(fmt.Sprint("dry-", i), "web", "dryRun: true"))
+			}
+
+			code, all := found(t, nil, append(documents, tc.last)...)
+
+			assert.Equal(t, tc.code, code)
+			if tc.code == cli.ExitFound {
+				assert.Contains(t, strings.Join(all, "\n"), `production/last: spec.targetRef.name: Forbidden: Deployment "web" already has 10 AutoScalers`)
+			}
+		})
+	}
+}
+
 func TestAKindThatDoesNotExistSaysWhichDo(t *testing.T) {
 	code, all := found(t, nil, "apiVersion: autoscale.example.com/v1alpha1\nkind: Autoscaler\nmetadata: {name: web}\n")
 	assert.Equal(t, cli.ExitFound, code)
