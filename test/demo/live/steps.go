@@ -56,7 +56,8 @@ var steps = []step{
 		run("kubectl -n " + raceNamespace + " create deployment " + raceTarget + " --image=checkout:v1"),
 		race,
 	}},
-	{"Keep an HPA's count: with one label, a deploy does not lower it", []action{
+	{"Keep an HPA's count, so that a deploy does not lower it", []action{
+		say("This needs Kubernetes 1.36 or newer, guard.keepHPACounts=true in the chart's values (already set here), and a label."),
 		run("kubectl apply -f " + manifests + "hpa.yaml," + manifests + "metricprofile.yaml"),
 		run("kubectl label namespace production autoscale.example.com/keep-count=true --field-manager=autoscaler-cli"),
 		say("Suppose that the HPA has scaled the service to 4. Its manifest still says replicas: 2."),
@@ -207,6 +208,7 @@ func outage(ctx context.Context, d *demo) error {
 	case <-ctx.Done():
 		return context.Cause(ctx)
 	}
+	console.Say("", "Prometheus comes back, after an outage longer than the scale-down window.")
 	var err error
 	if d.prometheus, err = process.Start(ctx, d.prometheus.Spec()); err != nil {
 		return err

@@ -20,3 +20,5 @@ spec:
       containers:
       - name: order-service
         image: order-service:v1
+        resources:
+          requests: {cpu: 100m}
