@@ -145,7 +145,7 @@ use_apiserver() {
 
 # go_test TAGS ARGUMENT... never uses a cached result. gotestsum counts the tests, and names those that were skipped.
 go_test() {
-	GOGC=300 "$gotestsum" --format="${format:-pkgname}" --format-icons=text --jsonfile="$events" --raw-command -- \
+	GOGC=${gc_percent:-300} "$gotestsum" --format="${format:-pkgname}" --format-icons=text --jsonfile="$events" --raw-command -- \
 		"$GO" test -json -vet=off -count=1 -timeout="${timeout:-80m}" -tags="$BUILD_TAGS,$1" "${@:2}" ${RUN:+"-run=$RUN"}
 	# go test also passes if a pattern matches nothing, or if every test is skipped.
 	require_passed Test
@@ -172,8 +172,9 @@ long_test() {
 	format=standard-verbose timeout=12h go_test integration,release "$@"
 }
 
+# The operator inherits GOGC, and would use twice its usual memory with the tests' value.
 benchmark() {
-	format=standard-verbose timeout=2h go_test integration,release,bench -run="^($2)\$" "./test/suites/$1"
+	gc_percent=100 format=standard-verbose timeout=2h go_test integration,release,bench -run="^($2)\$" "./test/suites/$1"
 }
 
 # added_by MORE FEWER prints the packages that have more test files with the first tags than with the second.
