@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"strings"
 	"sync/atomic"
@@ -55,6 +56,34 @@ func TestTutorial(t *testing.T) {
 		require.NoError(t, shell.Follow(ctx, "testdata/server-side-dry-run.md"))
 		checkPipeline(t, shell)
 	})
+	t.Run("leaves a release that the README's helm command can change", func(t *testing.T) {
+		shell.Dir, shell.Log = "../../..", t.Output()
+		checkKeepHPACounts(t, shell)
+	})
+}
+
+// helmUpgrade matches an indented command with its continuation lines.
+var helmUpgrade = regexp.MustCompile(`(?m)^ {4}helm upgrade (.*\\\n)*.*`)
+
+// checkKeepHPACounts runs the README's helm command, for which the shell must be in the checkout.
+func checkKeepHPACounts(t *testing.T, shell *script.Reader) {
+	t.Helper()
+	readme, err := os.ReadFile(filepath.Join(shell.Dir, "README.md"))
+	require.NoError(t, err)
+	container := func(field string) string {
+		value, err := shell.Type(t.Context(),
+			"kubectl -n "+chart.Namespace+" get deployment "+chart.Name+" -o jsonpath='{.spec.template.spec.containers[0]."+field+"}'")
+		require.NoError(t, err)
+		return value
+	}
+	const flag = "--keep-hpa-counts=true"
+	image := container("image")
+	require.NotContains(t, container("args"), flag)
+
+	_, err = shell.Type(t.Context(), string(helmUpgrade.Find(readme)))
+	require.NoError(t, err)
+	assert.Contains(t, container("args"), flag)
+	assert.Equal(t, image, container("image"), "the image that make deploy pushed stays")
 }
 
 // staticLinkFlags link a binary that can run in an image without libraries.
