@@ -14,6 +14,7 @@ import (
 	"math/big"
 	"net"
 	"net/http"
+	"strings"
 	"time"
 
 	"github.com/cert-manager/cert-manager/pkg/util/pki"
@@ -106,8 +107,15 @@ func (k *manualIssuer) expireAndRenew(w *testEnv) {
 		assert.Contains(w, output, "the certificate expired at "+k.notAfter.UTC().Format(time.RFC3339)+" and was not renewed")
 		assert.Contains(w, output, "[+]caches ok")
 	}
-	err := w.client.Create(w.Context(), w.invalidAutoScaler(warehouse), client.DryRunAll)
-	require.ErrorContains(w, err, "failed calling webhook", "admission must fail closed")
+	// The Service's endpoints lag behind its pods. Until they catch up, a connection from before the expiry still works.
+	w.eventually("calls of the webhook to fail", timeout, func(ctx context.Context) error {
+		err := w.client.Create(ctx, w.invalidAutoScaler(warehouse), client.DryRunAll)
+		require.Error(w, err, "admission must fail closed")
+		if !strings.Contains(err.Error(), "failed calling webhook") {
+			return err
+		}
+		return nil
+	})
 	w.waitForInvalidDenied(shop)
 
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: second, Name: k.secret}}
