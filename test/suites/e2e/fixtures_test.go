@@ -225,6 +225,14 @@ func (w *testEnv) replicaCounts(ctx context.Context, namespace, name string) (de
 	return desired, ready, err
 }
 
+// createReadyService creates the Deployment and waits for its pods. Orders that are sent earlier can arrive late and
+// together, and a long window would keep the replicas of that peak.
+func (w *testEnv) createReadyService(d *appsv1.Deployment) {
+	w.Helper()
+	w.create(d)
+	w.waitForRollout(d.Namespace, d.Name)
+}
+
 // waitForReplicas waits until both desired and ready replicas equal count.
 func (w *testEnv) waitForReplicas(namespace, name string, count int32, within time.Duration) time.Duration {
 	w.Helper()

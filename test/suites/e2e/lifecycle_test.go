@@ -78,7 +78,8 @@ func (w *testEnv) setupManagedService() snapshot {
 	// The tolerance absorbs measurement noise, even on a busy machine.
 	a := builders.MakeAutoScaler(shop, service).Target(service).Metric("items", "items", fmt.Sprint(perReplica)).
 		Poll(5).Window(longWindow).Tolerance("0.25").Obj()
-	w.create(d, p)
+	w.createReadyService(d)
+	w.create(p)
 	w.setLoad(loadOf4)
 	w.Cleanup(func() { w.setLoad(0); w.remove(a, d, p) })
 	// Wait until the load of earlier scenarios has left the query's range.

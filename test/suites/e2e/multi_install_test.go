@@ -43,6 +43,7 @@ func (w *testEnv) twoInstalls() {
 		w.removeNamespaces(second, warehouse)
 		w.remove(a, d, p)
 	})
+	w.createReadyService(d)
 	start := time.Now()
 	w.mustUpgrade(w.chart(), release, systemNamespace, "--set=watchNamespaces={"+shop+"}")
 	took := time.Since(start)
@@ -53,7 +54,7 @@ func (w *testEnv) twoInstalls() {
 	k.injectCABundle()
 
 	require.True(w, w.step("each refuses what is wrong in its own namespace, and nowhere else", (*testEnv).admissionIsScoped))
-	w.create(d, p, a)
+	w.create(p, a)
 	w.createWarehouseWorkloads("130", packing)
 	w.setLoad(loadOf4)
 	require.True(w, w.step("FC-36 the second one's certificate expires, and is followed by another", func(w *testEnv) { k.expireAndRenew(w) }))
