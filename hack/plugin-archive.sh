@@ -7,9 +7,14 @@
 set -o errexit -o nounset -o pipefail
 cd "$(dirname "$0")/.."
 MAKE=${MAKE:-make}
-SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct)}
+# A copy without Git's history has no commit time.
+SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct 2>/dev/null || date +%s)}
 # Homebrew installs GNU tar as gtar.
 tar=$(command -v gtar || command -v tar)
+if [[ $("$tar" --version) != *'GNU tar'* ]]; then
+	echo "plugin-archive: $tar is not GNU tar; on macOS, run brew install gnu-tar" >&2
+	exit 1
+fi
 
 output=$1
 version=$2

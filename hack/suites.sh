@@ -18,7 +18,7 @@ ci_computing=(verify lint hpa days)
 release=(operator rest concurrent numbers image draw twin busy advice upgrade keda gitops node e2e race lifecycle)
 
 # CI runs these with the tag integration. The longest come first.
-ci_packages=(./test/suites/{integration,deploytools,compat,chart,guard,docs,alerts})
+ci_packages=(./test/suites/{integration,deploytools,compat,chart,guard,docs,alerts,makefile})
 # These have a suite of their own in the release's list. The suite "rest" finds all other packages with tagged tests.
 release_packages=(./test/suites/{operator,twin,advice,upgrade,keda,gitops,e2e,race,lifecycle} ./test/env/node)
 
@@ -33,7 +33,7 @@ suite() {
 	smoke) ## A part of test-operator: changes of leader, scaling by hand in an outage, audit, and the README.
 		named_tests operator 'TestALeaderThatCannotRenew.*' 'TestAStandbyTakesOver.*' TestManualScale \
 			TestThePluginShowsWhoOwnsAndWhy TestAuditFindings TestREADME ;;
-	integration) ## The reconciler, admission, the guard, the chart, deploy tools and compatibility.
+	integration) ## The reconciler, admission, the guard, the chart, the Makefile, deploy tools and compatibility.
 		go_test integration -p=2 -parallel=4 "${ci_packages[@]}" ;;
 	apiserver) ## Install, claim, guard, scale and deploy on another Kubernetes version. APISERVER=path/to/kube-apiserver
 		"${APISERVER:?must be the path of a kube-apiserver; see docs/development/testing.md}" --version

@@ -3,6 +3,7 @@ package script
 import (
 	"os"
 	"path/filepath"
+	"runtime"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -30,14 +31,14 @@ func NewReader(tb testing.TB, kubeconfig string) *Reader {
 }
 
 // NewBuilder imitates the shell of a user who builds from source: an empty folder, kubectl without the
-// plugin, and helm. $REPO is the checkout, and $GOBIN is an otherwise unused folder in the PATH. Builds use
-// Go's ordinary flags instead of the reproducible ones, so that they find their dependencies in the cache.
+// plugin, and helm. $REPO is the checkout, and $GOBIN is an otherwise unused folder in the PATH. Builds are for
+// one platform and use Go's ordinary flags instead of the reproducible ones, so that they find their dependencies in the cache.
 func NewBuilder(tb testing.TB, kubeconfig string) *Reader {
 	tb.Helper()
 	root, err := binaries.CheckoutRoot()
 	require.NoError(tb, err)
 	r, bin := newShell(tb, kubeconfig)
-	r.Env = append(r.Env, "REPO="+root, "GOBIN="+bin, "PROGRAM_BUILD=go build", "DOCKER_CONFIG="+tb.TempDir(),
+	r.Env = append(r.Env, "REPO="+root, "GOBIN="+bin, "PROGRAM_BUILD=go build", "PLATFORMS=linux/"+runtime.GOARCH, "DOCKER_CONFIG="+tb.TempDir(),
 		// The test may run under make, whose variables would reach the reader's make.
 		"MAKEFLAGS=", "MAKELEVEL=")
 	return r
