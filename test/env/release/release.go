@@ -19,20 +19,24 @@ import (
 // Commit is the abbreviated hash of a released commit.
 type Commit string
 
-// The releases. Second has neither pod metrics, kinds other than Deployment, nor scaling to zero.
-// Third is the last that reported version 0.1.0, Fourth is 0.2.0, Fifth is 0.3.0, Sixth is 0.4.0, and Latest is 0.5.0.
+// The releases are named by their versions, except for the three that all reported 0.1.0. The last of those
+// added pod metrics, kinds other than Deployment, and scaling to zero.
 const (
-	First  Commit = "c90413b"
-	Second Commit = "a57352c"
-	Third  Commit = "11455b0"
-	Fourth Commit = "b3b2b63"
-	Fifth  Commit = "af153b4d"
-	Sixth  Commit = "22aaeecf"
-	Latest Commit = "0ed7fc17"
+	CommitC90413b Commit = "c90413b"
+	CommitA57352c Commit = "a57352c"
+	Commit11455b0 Commit = "11455b0"
+	V020          Commit = "b3b2b63"
+	V030          Commit = "af153b4d"
+	V040          Commit = "22aaeecf"
+	V050          Commit = "0ed7fc17"
+	V060          Commit = "bd297f53"
 )
 
+// Latest is the newest release.
+const Latest = V060
+
 // All lists the releases, oldest first.
-var All = []Commit{First, Second, Third, Fourth, Fifth, Sixth, Latest}
+var All = []Commit{CommitC90413b, CommitA57352c, Commit11455b0, V020, V030, V040, V050, V060}
 
 // Each runs a subtest for each release.
 func Each(t *testing.T, test func(*testing.T, Commit)) {

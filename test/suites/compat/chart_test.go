@@ -145,7 +145,7 @@ func TestChartValues(t *testing.T) {
 	})
 
 	t.Run("the configuration file of the first release loads", func(t *testing.T) {
-		assertLoads(t, release.First.Path(t, "config", "manager", "config.yaml"))
+		assertLoads(t, release.CommitC90413b.Path(t, "config", "manager", "config.yaml"))
 	})
 }
 

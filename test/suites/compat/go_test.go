@@ -48,8 +48,8 @@ func TestGoTypes(t *testing.T) {
 	})
 
 	t.Run("the API package of the first release still compiles", func(t *testing.T) {
-		first := load(t, release.First.Path(t), "./api/...")
-		assertOnlyExceptions(t, "go", release.First, incompatible(first, current))
+		first := load(t, release.CommitC90413b.Path(t), "./api/...")
+		assertOnlyExceptions(t, "go", release.CommitC90413b, incompatible(first, current))
 	})
 
 	t.Run("the configuration keeps its keys", func(t *testing.T) {

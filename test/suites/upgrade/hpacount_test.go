@@ -71,7 +71,7 @@ func (p *platform) installCRDs(all ...*apiextensionsv1.CustomResourceDefinition)
 // rollBackWithKeptHPACount checks that a release without guard.keepHPACounts does not take an HPA's entry for a claim.
 func rollBackWithKeptHPACount(t *testing.T) {
 	const held = "held"
-	from := release.Fifth
+	from := release.V030
 	p := newPlatform(t, map[string]string{string(from): from.Build(t, "manager")})
 	p.helm("install", laterValues, from.Chart(t), "--create-namespace", "--set=image.tag="+string(from), p.endpoints("main"))
 	p.create(p.workload(held, 4).Obj())

@@ -82,13 +82,14 @@ func (p *platform) requireScaling(name string) {
 
 // rollbackEnds has the first heading of the manual whose commands are not run before a rollback to a release.
 var rollbackEnds = map[release.Commit]string{
-	release.First:  "### The chart's MetricProfiles",
-	release.Second: "### The chart's MetricProfiles",
-	release.Third:  "## Roll back to a57352c",
-	release.Fourth: "## Roll back to 11455b0",
-	release.Fifth:  "## Roll back to 0.2.0",
-	release.Sixth:  "## Roll back to 0.3.0",
-	release.Latest: "## Roll back to 0.4.0",
+	release.CommitC90413b: "### The chart's MetricProfiles",
+	release.CommitA57352c: "### The chart's MetricProfiles",
+	release.Commit11455b0: "## Roll back to a57352c",
+	release.V020:          "## Roll back to 11455b0",
+	release.V030:          "## Roll back to 0.2.0",
+	release.V040:          "## Roll back to 0.3.0",
+	release.V050:          "## Roll back to 0.4.0",
+	release.V060:          "## Roll back to 0.5.0",
 }
 
 // prepareRollback runs the manual's commands for a rollback to a release, in their order. They need jq.
@@ -102,7 +103,7 @@ func (p *platform) prepareRollback(to release.Commit) (output string) {
 	sections, _, found := strings.Cut(sections, end)
 	require.True(p, found, "the manual has no heading %q", end)
 	blocks := strings.Split(sections, "```sh elsewhere\n")[1:]
-	if slices.Index(release.All, to) < slices.Index(release.All, release.Fifth) {
+	if slices.Index(release.All, to) < slices.Index(release.All, release.V030) {
 		require.NotEmpty(p, blocks)
 	}
 	var script strings.Builder

@@ -52,45 +52,49 @@ type scenario struct {
 
 func TestUpgrade(t *testing.T) {
 	for name, s := range map[string]scenario{
-		"from the first release":                         {from: release.First, flags: []string{firstValues}},
-		"from the first release with --reuse-values":     {from: release.First, flags: []string{firstValues}, reuseValues: true},
-		"from the second release":                        {from: release.Second, flags: []string{laterValues}},
-		"from the second release with a three-way merge": {from: release.Second, flags: []string{laterValues, threeWayMerge}},
-		"from the second release with a new endpoint":    {from: release.Second, flags: []string{laterValues}, newEndpoint: true},
-		"from the second release with new kinds and idle workloads": {
-			from: release.Second, flags: []string{laterValues}, upgradedBefore: true, kindsAndZero: true,
+		"from c90413b":                        {from: release.CommitC90413b, flags: []string{firstValues}},
+		"from c90413b with --reuse-values":    {from: release.CommitC90413b, flags: []string{firstValues}, reuseValues: true},
+		"from a57352c":                        {from: release.CommitA57352c, flags: []string{laterValues}},
+		"from a57352c with a three-way merge": {from: release.CommitA57352c, flags: []string{laterValues, threeWayMerge}},
+		"from a57352c with a new endpoint":    {from: release.CommitA57352c, flags: []string{laterValues}, newEndpoint: true},
+		"from a57352c with new kinds and idle workloads": {
+			from: release.CommitA57352c, flags: []string{laterValues}, upgradedBefore: true, kindsAndZero: true,
 		},
-		"from the second release's second revision with a three-way merge": {
-			from: release.Second, flags: []string{laterValues, threeWayMerge}, upgradedBefore: true,
+		"from a57352c's second revision with a three-way merge": {
+			from: release.CommitA57352c, flags: []string{laterValues, threeWayMerge}, upgradedBefore: true,
 		},
 	} {
 		t.Run(name, s.run)
 	}
 	for name, s := range map[string]scenario{
-		"from the third release": {from: release.Third, flags: []string{laterValues, withStatefulSets}},
-		"from the third release with --reuse-values and a three-way merge": {
-			from: release.Third, flags: []string{laterValues, withStatefulSets, threeWayMerge}, reuseValues: true,
+		"from 11455b0": {from: release.Commit11455b0, flags: []string{laterValues, withStatefulSets}},
+		"from 11455b0 with --reuse-values and a three-way merge": {
+			from: release.Commit11455b0, flags: []string{laterValues, withStatefulSets, threeWayMerge}, reuseValues: true,
 		},
-		"from the fourth release": {from: release.Fourth, flags: []string{laterValues, withStatefulSets}},
-		"from the fourth release with --reuse-values and a three-way merge": {
-			from: release.Fourth, flags: []string{laterValues, withStatefulSets, threeWayMerge}, reuseValues: true,
+		"from 0.2.0": {from: release.V020, flags: []string{laterValues, withStatefulSets}},
+		"from 0.2.0 with --reuse-values and a three-way merge": {
+			from: release.V020, flags: []string{laterValues, withStatefulSets, threeWayMerge}, reuseValues: true,
 		},
-		"from the fifth release": {from: release.Fifth, flags: []string{laterValues, withStatefulSets}},
-		"from the fifth release with --reuse-values and a three-way merge": {
-			from: release.Fifth, flags: []string{laterValues, withStatefulSets, threeWayMerge}, reuseValues: true,
+		"from 0.3.0": {from: release.V030, flags: []string{laterValues, withStatefulSets}},
+		"from 0.3.0 with --reuse-values and a three-way merge": {
+			from: release.V030, flags: []string{laterValues, withStatefulSets, threeWayMerge}, reuseValues: true,
 		},
-		"from the sixth release": {from: release.Sixth, flags: []string{laterValues, withStatefulSets, withHPACounts}},
-		"from the sixth release with --reuse-values and a three-way merge": {
-			from: release.Sixth, flags: []string{laterValues, withStatefulSets, withHPACounts, threeWayMerge}, reuseValues: true,
+		"from 0.4.0": {from: release.V040, flags: []string{laterValues, withStatefulSets, withHPACounts}},
+		"from 0.4.0 with --reuse-values and a three-way merge": {
+			from: release.V040, flags: []string{laterValues, withStatefulSets, withHPACounts, threeWayMerge}, reuseValues: true,
 		},
-		"from the latest release": {from: release.Latest, flags: []string{laterValues, withStatefulSets, withHPACounts}},
-		"from the latest release with --reuse-values and a three-way merge": {
-			from: release.Latest, flags: []string{laterValues, withStatefulSets, withHPACounts, threeWayMerge}, reuseValues: true,
+		"from 0.5.0": {from: release.V050, flags: []string{laterValues, withStatefulSets, withHPACounts}},
+		"from 0.5.0 with --reuse-values and a three-way merge": {
+			from: release.V050, flags: []string{laterValues, withStatefulSets, withHPACounts, threeWayMerge}, reuseValues: true,
+		},
+		"from 0.6.0": {from: release.V060, flags: []string{laterValues, withStatefulSets, withHPACounts}},
+		"from 0.6.0 with --reuse-values and a three-way merge": {
+			from: release.V060, flags: []string{laterValues, withStatefulSets, withHPACounts, threeWayMerge}, reuseValues: true,
 		},
 	} {
 		t.Run(name, s.runWithIdleWorkloads)
 	}
-	t.Run("from the fifth release with a kept count of an HPA", rollBackWithKeptHPACount)
+	t.Run("from 0.3.0 with a kept count of an HPA", rollBackWithKeptHPACount)
 }
 
 // trial is a platform during a scenario.
@@ -128,12 +132,12 @@ func (s scenario) install(t *testing.T, temporary ...string) *trial {
 
 // hasEventsAndBusyPods reports whether the release knows the fields that version 0.2.0 added.
 func (s scenario) hasEventsAndBusyPods() bool {
-	return slices.Index(release.All, s.from) > slices.Index(release.All, release.Third)
+	return slices.Index(release.All, s.from) > slices.Index(release.All, release.Commit11455b0)
 }
 
 // hasRecordsAndKeptPauses reports whether the release has what version 0.3.0 added to the guard.
 func (s scenario) hasRecordsAndKeptPauses() bool {
-	return slices.Index(release.All, s.from) > slices.Index(release.All, release.Fourth)
+	return slices.Index(release.All, s.from) > slices.Index(release.All, release.V020)
 }
 
 // hasHPACountsAndRaises reports whether the release stores what version 0.4.0 added.
@@ -141,7 +145,7 @@ func (s scenario) hasHPACountsAndRaises() bool { return slices.Contains(s.flags,
 
 // hasPausedScaledObjects reports whether the release keeps their counts, which version 0.5.0 added.
 func (s scenario) hasPausedScaledObjects() bool {
-	return slices.Index(release.All, s.from) > slices.Index(release.All, release.Sixth)
+	return slices.Index(release.All, s.from) > slices.Index(release.All, release.V040)
 }
 
 func (s scenario) hasProfiles() bool { return slices.Contains(s.flags, laterValues) }

@@ -6,9 +6,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler
   namespace: autoscale-operator-system
 spec:
@@ -84,9 +84,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler
   namespace: autoscale-operator-system
 spec:
@@ -106,9 +106,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: scaler
   namespace: autoscale-operator-system
 ---
@@ -253,9 +253,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler
   namespace: autoscale-operator-system
 ---
@@ -266,9 +266,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler
 rules:
 - apiGroups:
@@ -333,9 +333,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-namespaced
 rules:
 - apiGroups:
@@ -475,9 +475,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-scraper
 rules:
 - nonResourceURLs:
@@ -492,9 +492,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
     rbac.authorization.k8s.io/aggregate-to-view: "true"
   name: autoscale-operator-scaler-view
 rules:
@@ -517,9 +517,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
   name: autoscale-operator-scaler-edit
 rules:
@@ -548,9 +548,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-profiles
 rules:
 - apiGroups:
@@ -569,9 +569,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -589,9 +589,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-scraper
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -609,9 +609,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-profiles
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -629,9 +629,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler
   namespace: autoscale-operator-system
 rules:
@@ -681,9 +681,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-probe
   namespace: production
 rules:
@@ -704,9 +704,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler
   namespace: autoscale-operator-system
 roleRef:
@@ -725,9 +725,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-probe
   namespace: production
 roleRef:
@@ -746,9 +746,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-namespaced
   namespace: production
 roleRef:
@@ -770,9 +770,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-webhook
   namespace: autoscale-operator-system
 spec:
@@ -793,9 +793,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-metrics
   namespace: autoscale-operator-system
 spec:
@@ -818,9 +818,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler
   namespace: autoscale-operator-system
 spec:
@@ -1067,9 +1067,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler
 webhooks:
 - admissionReviewVersions:
@@ -1177,9 +1177,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler
 webhooks:
 - admissionReviewVersions:
@@ -1319,9 +1319,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-ca
   namespace: autoscale-operator-system
 spec:
@@ -1346,9 +1346,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-serving
   namespace: autoscale-operator-system
 spec:
@@ -1380,9 +1380,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-selfsigned
   namespace: autoscale-operator-system
 spec:
@@ -1395,9 +1395,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-ca
   namespace: autoscale-operator-system
 spec:
@@ -1412,9 +1412,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-hpa-preserve
 spec:
   failurePolicy: Ignore
@@ -1472,9 +1472,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-hpa-preserve-memcacheds.cache.example.com
 spec:
   failurePolicy: Ignore
@@ -1535,9 +1535,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-hpa-preserve
 spec:
   paramRef:
@@ -1553,9 +1553,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-hpa-preserve-memcacheds.cache.example.com
 spec:
   paramRef:
@@ -1570,9 +1570,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
     release: monitoring
   name: autoscale-operator-scaler
   namespace: autoscale-operator-system
@@ -1619,9 +1619,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-scale
 spec:
   failurePolicy: Ignore
@@ -1683,9 +1683,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-deployments
 spec:
   failurePolicy: Ignore
@@ -1774,9 +1774,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-zero
 spec:
   failurePolicy: Ignore
@@ -1856,9 +1856,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-hpa-update
 spec:
   failurePolicy: Ignore
@@ -1936,9 +1936,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-scale-memcacheds.cache.example.com
 spec:
   failurePolicy: Ignore
@@ -2001,9 +2001,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-update-memcacheds.cache.example.com
 spec:
   failurePolicy: Ignore
@@ -2095,9 +2095,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-zero-memcacheds.cache.example.com
 spec:
   failurePolicy: Ignore
@@ -2180,9 +2180,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-hpa-update-memcacheds.cache.example.com
 spec:
   failurePolicy: Ignore
@@ -2261,9 +2261,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-hpa-second
 spec:
   failurePolicy: Ignore
@@ -2323,9 +2323,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-horizontalpodautoscalers
 spec:
   failurePolicy: Ignore
@@ -2416,9 +2416,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-nightlyscalers.scaling.example.com
 spec:
   failurePolicy: Ignore
@@ -2508,9 +2508,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-nightlyscalers.scaling.example.com-predecessor
 spec:
   failurePolicy: Ignore
@@ -2583,9 +2583,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-bindings
 spec:
   failurePolicy: Fail
@@ -2631,9 +2631,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-pod-marks
 spec:
   failurePolicy: Fail
@@ -2676,9 +2676,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-scale
 spec:
   paramRef:
@@ -2697,9 +2697,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-deployments
 spec:
   paramRef:
@@ -2718,9 +2718,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-zero
 spec:
   paramRef:
@@ -2739,9 +2739,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-hpa-update
 spec:
   paramRef:
@@ -2760,9 +2760,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-scale-memcacheds.cache.example.com
 spec:
   paramRef:
@@ -2781,9 +2781,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-update-memcacheds.cache.example.com
 spec:
   paramRef:
@@ -2802,9 +2802,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-zero-memcacheds.cache.example.com
 spec:
   paramRef:
@@ -2823,9 +2823,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-hpa-update-memcacheds.cache.example.com
 spec:
   paramRef:
@@ -2844,9 +2844,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-hpa-second
 spec:
   paramRef:
@@ -2865,9 +2865,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-horizontalpodautoscalers
 spec:
   paramRef:
@@ -2885,9 +2885,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-nightlyscalers.scaling.example.com
 spec:
   paramRef:
@@ -2906,9 +2906,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-nightlyscalers.scaling.example.com-predecessor
 spec:
   paramRef:
@@ -2927,9 +2927,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-guard-bindings
 spec:
   policyName: autoscale-operator-scaler-guard-bindings
@@ -2944,9 +2944,9 @@ metadata:
     app.kubernetes.io/instance: autoscale-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: autoscale-operator
-    app.kubernetes.io/version: v0.6.0
+    app.kubernetes.io/version: v0.6.1
     example.com/team: platform
-    helm.sh/chart: autoscale-operator-0.6.0
+    helm.sh/chart: autoscale-operator-0.6.1
   name: autoscale-operator-scaler-pod-marks
 spec:
   policyName: autoscale-operator-scaler-pod-marks
