@@ -6,6 +6,19 @@ on:
 permissions:
   contents: read
 jobs:
+  newest-go:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version: stable
+          check-latest: true
+          cache: false
+      - run: make test
   list:
     runs-on: ubuntu-latest
     outputs:
