@@ -118,8 +118,9 @@ func (d *demo) addDiagnostics(err error) error {
 
 func (d *demo) waitForInterrupt(ctx context.Context) {
 	console.Say("", keepEnv+"=1: everything stays up until Ctrl-C. In another terminal:", "",
-		"export KUBECONFIG="+d.cluster.Kubeconfig()+" PATH="+d.path+":$PATH",
+		`export KUBECONFIG="`+d.cluster.Kubeconfig()+`" PATH="`+d.path+`:$PATH"`,
 		"kubectl get autoscaler,scalebinding,deployment",
-		"echo 80 > "+loadFile+"    # requests in flight; a replica handles 10")
+		"echo 80 > "+loadFile, "",
+		"The last command sets the requests in flight. A replica handles 10.")
 	<-ctx.Done()
 }

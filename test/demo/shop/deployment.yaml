@@ -2,13 +2,13 @@
 apiVersion: v1
 kind: Namespace
 metadata:
-  name: production
+  name: shop-demo
 ---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: shop
-  namespace: production
+  namespace: shop-demo
 spec:
   replicas: 2
   selector:

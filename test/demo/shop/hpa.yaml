@@ -2,7 +2,7 @@ apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
 metadata:
   name: shop
-  namespace: production
+  namespace: shop-demo
 spec:
   scaleTargetRef:
     apiVersion: apps/v1

@@ -40,8 +40,8 @@ func TestREADME(t *testing.T) {
 	require.Empty(t, indentedKubectl.FindString(string(text)), "kubectl commands belong in fenced blocks")
 	require.Contains(t, string(text), "guard.keepHPACounts=true")
 
-	e := env.New(t, env.Own(), env.Operator(), env.Guard(), env.KeepHPACounts(), env.NoAuditLog())
-	r := &reader{cluster: &cluster{T: t, Env: e, namespace: "production", user: e.As(t, e.Config)}, shell: script.NewReader(t, e.Kubeconfig())}
+	e := env.New(t, env.Own(), env.Operator(), env.Guard(), env.KeepHPACounts(), env.NoAuditLog(), env.Controllers())
+	r := &reader{cluster: &cluster{T: t, Env: e, namespace: "shop-demo", user: e.As(t, e.Config)}, shell: script.NewReader(t, e.Kubeconfig())}
 	require.NoError(t, os.Symlink(filepath.Join(root, "test"), filepath.Join(r.shell.Dir, "test")))
 	r.shell.AfterBlock = r.awaitAdmission
 	var printed strings.Builder
@@ -62,6 +62,11 @@ func TestREADME(t *testing.T) {
 	r.run("kubectl apply -f shop")
 	assert.Equal(t, int32(4), r.replicas("shop"), "neither the handover nor the next deploy changes the count")
 	assert.True(t, apierrors.IsNotFound(r.get(&autoscalingv2.HorizontalPodAutoscaler{}, "shop")), "the next deploy does not bring the HPA back")
+
+	// Follow has skipped the last block, so that the checks above see the example.
+	r.run(blocks[len(blocks)-1].Text)
+	assert.True(t, apierrors.IsNotFound(r.Client.Get(t.Context(), client.ObjectKey{Name: r.namespace}, &corev1.Namespace{})), "the namespace is gone")
+	assert.NoDirExists(t, filepath.Join(r.shell.Dir, "shop"))
 }
 
 // awaitAdmission waits until admission knows the namespace's ScaleGuards, if the reader has created the namespace yet.
