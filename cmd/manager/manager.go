@@ -147,7 +147,7 @@ func (p *operator) metricsOptions() metricsserver.Options {
 	if p.options.metricsSecure {
 		options.SecureServing = true
 		options.FilterProvider = filters.WithAuthenticationAndAuthorization
-		options.TLSOpts = []func(*tls.Config){p.useCertificate}
+		options.TLSOpts = []func(*tls.Config){p.metricsTLS}
 	}
 	return options
 }

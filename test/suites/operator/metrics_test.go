@@ -30,7 +30,7 @@ func TestMetricsAreForThoseWhoMayGetThem(t *testing.T) {
 	require.NoError(t, err)
 	roots := x509.NewCertPool()
 	roots.AddCert(ca)
-	scraper := &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS12}}}
+	scraper := &http.Client{Transport: &http.Transport{ForceAttemptHTTP2: true, TLSClientConfig: &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS12}}}
 	scrape := func(token string) (int, string) {
 		request, err := http.NewRequestWithContext(t.Context(), http.MethodGet, "https://"+address+"/metrics", http.NoBody)
 		require.NoError(t, err)
@@ -40,6 +40,7 @@ func TestMetricsAreForThoseWhoMayGetThem(t *testing.T) {
 		response, err := scraper.Do(request)
 		require.NoError(t, err)
 		defer response.Body.Close()
+		assert.Equal(t, "HTTP/1.1", response.Proto)
 		text, err := io.ReadAll(response.Body)
 		require.NoError(t, err)
 		return response.StatusCode, string(text)
