@@ -428,6 +428,12 @@ func TestSARIF(t *testing.T) {
 	require.NoError(t, os.Mkdir(".git", 0o755))
 	t.Chdir("my apps")
 	assert.Equal(t, "my%20apps/web.yaml", uriOf("-f", "./web.yaml"), "paths start at the root of the checkout")
+
+	t.Run("finds the root of a worktree, whose .git is a file", func(t *testing.T) {
+		enter(t, tree{".git": "gitdir: ../shop/.git/worktrees/review\n", "apps/web.yaml": webCPU})
+		t.Chdir("apps")
+		assert.Equal(t, "apps/web.yaml", uriOf("-f", "web.yaml"))
+	})
 }
 
 // BenchmarkRepository shows that the time per service does not depend on their number.
