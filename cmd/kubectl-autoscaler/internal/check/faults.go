@@ -6,6 +6,7 @@ import (
 	"os"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
@@ -101,6 +102,7 @@ func resourceOf(f *Finding) string { return missingRequestPattern.FindStringSubm
 func (r *repository) addFaults(items []*item, faults []lint.Finding) []*item {
 	reported, admitted := map[fault]bool{}, map[*manifest.Document]*item{}
 	requests := missingRequests{}
+	acceptServerWarnings(items, faults)
 	for _, i := range items {
 		r.removeSuppliedRequests(i)
 		for n := range i.findings {
@@ -162,8 +164,31 @@ func (r *repository) removeSuppliedRequests(i *item) {
 // accept never accepts an error, because admission would reject the object all the same.
 func (i *item) accept(f *Finding) {
 	if f.Check != "" && f.Level != LevelError {
-		f.Reason = (&lint.Finding{Check: f.Check, Document: i.Document, Related: i.related}).Acceptance()
+		f.Reason = cmp.Or((&lint.Finding{Check: f.Check, Document: i.Document, Related: i.related}).Acceptance(), f.Reason)
 	}
+}
+
+// acceptServerWarnings accepts what the cluster says about an AutoScaler if the same fault is accepted in the files.
+// Admission's view lacks the annotation if it is on a VPA, or on a workload of another group.
+func acceptServerWarnings(items []*item, faults []lint.Finding) {
+	byAutoscaler := map[*manifest.Document][]lint.Finding{}
+	for _, found := range faults {
+		byAutoscaler[found.Autoscaler] = append(byAutoscaler[found.Autoscaler], found)
+	}
+	for _, i := range items {
+		for _, found := range byAutoscaler[i.Document] {
+			for n := range i.findings {
+				if f := &i.findings[n]; f.Rule == RuleServer && isWarningAbout(f, found) {
+					f.Reason = cmp.Or(f.Reason, found.Acceptance())
+				}
+			}
+		}
+	}
+}
+
+func isWarningAbout(f *Finding, found lint.Finding) bool {
+	isAboutOtherVPA := f.Check == lint.VPAConflict && !strings.Contains(f.Message, strconv.Quote(found.Document.Object.GetName()))
+	return f.Check != "" && f.Check == found.Check && !isAboutOtherVPA
 }
 
 // absorb reports whether the findings of an AutoScaler make a fault redundant. Advice would distract from its errors.

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"net/url"
 	"slices"
 	"strings"
 
@@ -44,14 +43,17 @@ type server struct {
 	// autoScalers are those of the namespaces that have been listed, and listErrors says why a list has failed.
 	autoScalers map[string][]v1alpha1.AutoScaler
 	listErrors  map[string]error
-	// connErr is set once a dry run has not reached the server, so that the others do not wait for it too.
+	// connErr is set once a request has not reached the server or failed to log in, so that no others are sent.
 	connErr error
+	// lookupErr is the first of listErrors that fails the command.
+	lookupErr error
 	// unchecked is what was left out without failing the command.
 	unchecked []manifest.Unread
 }
 
 // checkOnServer adds the cluster's findings to the items, and what it leaves out to the files' unread input. It returns
-// the items that admission's view lacks, and an error if some of the operator's objects could not be checked.
+// the items that admission's view lacks, and an error if the server has failed or one of the operator's objects could not
+// be checked.
 func (o *Options) checkOnServer(ctx context.Context, r *repository, files *contents, items []*item) ([]*item, error) {
 	config, err := o.Kube.RESTConfig()
 	if err != nil {
@@ -62,6 +64,7 @@ func (o *Options) checkOnServer(ctx context.Context, r *repository, files *conte
 	if s.client, err = kube.NewClient(config); err != nil {
 		return nil, err
 	}
+	s.connect()
 	err = s.checkAdmitted(ctx, r, items)
 	added := s.checkCounts(ctx, r, files, items)
 	// Admission's view lacks the output of a kustomization that has none of the operator's kinds.
@@ -74,7 +77,7 @@ func (o *Options) checkOnServer(ctx context.Context, r *repository, files *conte
 		}
 	}
 	files.set.Unread = append(files.set.Unread, s.unchecked...)
-	return added, cmp.Or(err, ctx.Err())
+	return added, cmp.Or(err, ctx.Err(), s.failure())
 }
 
 func (s *server) skip(i *item, why string) {
@@ -135,11 +138,7 @@ func (s *server) apply(ctx context.Context, u *unstructured.Unstructured) (verbs
 	if s.connErr != nil {
 		return nil, s.connErr
 	}
-	defer func() {
-		if errors.As(err, new(*url.Error)) {
-			s.connErr = err
-		}
-	}()
+	defer func() { s.noteConnection(err) }()
 	if u.GetName() == "" {
 		return []string{"create"}, s.create(ctx, u)
 	}

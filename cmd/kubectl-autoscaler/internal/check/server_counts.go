@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/validate/content"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -64,16 +66,12 @@ func (s *server) checkReplicas(ctx context.Context, linter *lint.Linter, i *item
 	id.namespace = i.object.GetNamespace()
 	all, listed := s.autoScalers[id.namespace]
 	if !listed {
-		var list v1alpha1.AutoScalerList
-		err := s.connErr
-		if err == nil {
-			err = s.client.List(ctx, &list, client.InNamespace(id.namespace))
-		}
-		if err != nil {
+		var err error
+		if all, err = s.listAutoScalers(ctx, id.namespace); err != nil {
 			s.listErrors[id.namespace] = err
 			i.addFinding(LevelNote, RuleServer, d.kind.ReplicasField(), "whether an AutoScaler owns this count is unknown: "+err.Error())
 		}
-		all, s.autoScalers[id.namespace] = list.Items, list.Items
+		s.autoScalers[id.namespace] = all
 	}
 	if err := s.listErrors[id.namespace]; err != nil {
 		s.skip(i, err.Error())
@@ -81,8 +79,26 @@ func (s *server) checkReplicas(ctx context.Context, linter *lint.Linter, i *item
 	for n := range all {
 		if a := &all[n]; !a.Spec.DryRun && targetOf(a) == id && linter.ResetsCount(a, d.Document) {
 			message := fmt.Sprintf("AutoScaler %q in the cluster owns this count, but %s", a.Name, linter.CountAdvice(a, d.Document))
-			i.addFinding(LevelNote, RuleServer, d.kind.ReplicasField(), message).Check = lint.SetsReplicas
+			f := i.addFinding(LevelNote, RuleServer, d.kind.ReplicasField(), message)
+			f.Check = lint.SetsReplicas
+			f.Reason = linter.CountAcceptance(a, d.Document)
 			return
 		}
 	}
+}
+
+func (s *server) listAutoScalers(ctx context.Context, namespace string) ([]v1alpha1.AutoScaler, error) {
+	if s.connErr != nil {
+		return nil, s.connErr
+	}
+	if len(content.IsPathSegmentName(namespace)) > 0 {
+		return nil, fmt.Errorf("the namespace %q is invalid", namespace)
+	}
+	var list v1alpha1.AutoScalerList
+	err := s.client.List(ctx, &list, client.InNamespace(namespace))
+	s.noteConnection(err)
+	if s.lookupErr == nil && isFailedRead(err) && !apierrors.IsNotFound(err) { // discovery may still list a deleted CRD
+		s.lookupErr = fmt.Errorf("list the AutoScalers of namespace %s at %s: %w", namespace, s.host, err)
+	}
+	return list.Items, err
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/manifest"
 )
 
@@ -16,6 +17,19 @@ const acceptPrefix = "accept.autoscale.example.com/"
 // Acceptance returns the reason with which either of the finding's objects accepts it, or "".
 func (f *Finding) Acceptance() string {
 	return cmp.Or(acceptance(f.Document, f.Check), acceptance(f.Related, f.Check))
+}
+
+// CountAcceptance returns the reason with which a workload's AutoScaler accepts SetsReplicas, or "". The annotation may
+// be on the live AutoScaler, or on a manifest that is not deployed yet.
+func (l *Linter) CountAcceptance(live *v1alpha1.AutoScaler, d *manifest.Document) string {
+	w := l.newTarget(l.objectOf(d))
+	for _, a := range l.byTarget.nearest(w.object, w.reference()) {
+		isOwner := a.isOurs() && !a.isDryRun && mayEqual(a.namespace, live.Namespace)
+		if reason := acceptance(a.Document, SetsReplicas); isOwner && reason != "" {
+			return reason
+		}
+	}
+	return strings.TrimSpace(live.Annotations[acceptPrefix+string(SetsReplicas)])
 }
 
 func acceptance(d *manifest.Document, check Check) string {

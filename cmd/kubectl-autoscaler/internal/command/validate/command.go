@@ -47,10 +47,11 @@ says how many autoscalers were checked against their workload, and what was not 
 
 A MetricProfile or workload that is missing from the files causes a note, not a failure.
 --complete treats it as nonexistent, and --server adds a server-side dry run. An HPA or a
-ScaledObject fails that only if an AutoScaler in the cluster holds its workload.
+ScaledObject fails that only if an AutoScaler in the cluster holds its workload. With
+--server, pass only the manifests of that cluster.
 
-Exit status: 0 if nothing would be rejected, 1 if something would, 2 if a file cannot be read
-or the command failed.`
+Exit status: 0 if nothing would be rejected, 1 if something would, 2 if a file cannot be read,
+--server cannot connect or log in, or the command failed.`
 
 const examples = `  # Fail if any autoscaler in a repository has a fault
   kubectl autoscaler validate . --render-charts --checks-as-errors
