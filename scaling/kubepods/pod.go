@@ -12,6 +12,10 @@ import (
 	"example.com/platform/autoscale-operator/scaling"
 )
 
+// maxRoundingMillicores is the most that a kubelet loses when it reads a pod-level CPU request back from the
+// cgroup's cpu.weight, as those of 1.36 do (kubernetes/kubernetes#137628).
+const maxRoundingMillicores = 27
+
 // pod is what is kept of a Pod. It never changes.
 type pod struct {
 	scaling.Pod
@@ -65,7 +69,7 @@ func reduce(from *corev1.Pod) *pod {
 	p.readObstacles(from)
 	p.RunningSince = runningSince(from.Status.ContainerStatuses, p.Started)
 	if from.Spec.Resources != nil {
-		p.own = requestsOf(from.Spec.Resources, from.Status.Resources)
+		p.own = podLevelRequests(from.Spec.Resources, from.Status.Resources)
 	}
 	for i := range from.Spec.Containers {
 		p.containers = append(p.containers, reduceContainer(&from.Spec.Containers[i], from.Status.ContainerStatuses))
@@ -115,6 +119,19 @@ func reduceContainer(c *corev1.Container, statuses []corev1.ContainerStatus) con
 		enacted = statuses[i].Resources
 	}
 	return container{name: c.Name, requests: requestsOf(&c.Resources, enacted)}
+}
+
+// podLevelRequests is requestsOf, but does not mistake the kubelet's rounding for a resize.
+func podLevelRequests(desired, enacted *corev1.ResourceRequirements) requests {
+	r := requestsOf(desired, enacted)
+	if enacted == nil {
+		return r
+	}
+	cpu := desired.Requests.Cpu()
+	if lost := cpu.MilliValue() - enacted.Requests.Cpu().MilliValue(); lost > 0 && lost <= maxRoundingMillicores {
+		r.cpu.amount = cpu.AsApproximateFloat64()
+	}
+	return r
 }
 
 // requestsOf prefers the amounts in the status, because they differ from the spec until an in-place
