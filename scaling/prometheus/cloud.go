@@ -110,6 +110,19 @@ func (c *CloudCredentials) authorizer() authorizer {
 	return nil
 }
 
+// keyFiles names the files that the provider's library reads only once. A name is empty if it is not set.
+func (c *CloudCredentials) keyFiles() []string {
+	switch {
+	case c.SigV4 != nil:
+		return []string{os.Getenv("AWS_SHARED_CREDENTIALS_FILE")}
+	case c.AzureAD != nil && c.AzureAD.Certificate != nil:
+		return []string{c.AzureAD.Certificate.CertificatePath, c.AzureAD.Certificate.CertificateKeyPath}
+	case c.GoogleIAM != nil:
+		return []string{cmp.Or(c.GoogleIAM.CredentialsFile, os.Getenv("GOOGLE_APPLICATION_CREDENTIALS"))}
+	}
+	return nil
+}
+
 func (g *GoogleIAM) authorize(next http.RoundTripper) (http.RoundTripper, error) {
 	//nolint:forbidigo // the credentials outlive every request
 	ctx := context.WithValue(context.Background(), oauth2.HTTPClient, &http.Client{Timeout: tokenTimeout})

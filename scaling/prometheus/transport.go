@@ -3,10 +3,12 @@ package prometheus
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"maps"
 	"net"
 	"net/http"
 	"net/url"
+	"os"
 	"sync"
 	"time"
 
@@ -37,7 +39,7 @@ func newTransport(e *Endpoint) (http.RoundTripper, error) {
 		return nil, err
 	}
 	if authorize := e.authorizer(); authorize != nil {
-		base = &tokenTransport{authorize: authorize, base: base, lock: make(chan struct{}, 1)}
+		base = &tokenTransport{authorize: authorize, keyFiles: e.keyFiles(), base: base, lock: make(chan struct{}, 1)}
 	}
 	return &paramsTransport{next: base, params: e.Params}, nil
 }
@@ -101,6 +103,9 @@ type tokenTransport struct {
 	lock      chan struct{}
 	// next is created with the first request: a failure must not stop the operator.
 	next http.RoundTripper
+	// keyFiles are read when next is created, so next is replaced when their digest changes.
+	keyFiles  []string
+	keyDigest [sha256.Size]byte
 }
 
 // authorizedKey is the key of the function in a request's context that is called with its token.
@@ -138,14 +143,26 @@ func (t *tokenTransport) RoundTrip(req *http.Request) (*http.Response, error) {
 }
 
 func (t *tokenTransport) send(req *http.Request) (*http.Response, error) {
-	if t.next == nil {
+	if digest := digestOf(t.keyFiles); t.next == nil || digest != t.keyDigest {
 		next, err := t.authorize(authorizedTransport{t.base})
 		if err != nil {
 			return nil, err
 		}
 		t.next = next
+		t.keyDigest = digest
 	}
 	return t.next.RoundTrip(req)
+}
+
+// digestOf skips a file that cannot be read. The library that needs the file reports the error.
+func digestOf(files []string) [sha256.Size]byte {
+	var all []byte
+	for _, name := range files {
+		if content, err := os.ReadFile(name); err == nil { //nolint:gosec // a file that the administrator named
+			all = append(all, content...)
+		}
+	}
+	return sha256.Sum256(all)
 }
 
 // credentialsError is why a request has no credentials and was not sent.
