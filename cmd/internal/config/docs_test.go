@@ -114,3 +114,11 @@ func TestEveryKeyOfTheConfigurationIsDocumented(t *testing.T) {
 	missing := slices.DeleteFunc(all, func(key string) bool { return strings.Contains(text, "`"+key+"`") })
 	assert.Empty(t, missing, "the docs do not name them")
 }
+
+func TestDocumentedTenantHeader(t *testing.T) {
+	c, err := load(t, examples(t, "reference/configuration.md")[0])
+	require.NoError(t, err)
+	i := slices.IndexFunc(c.Endpoints, func(e prometheus.Endpoint) bool { return e.HTTPClientConfig.HTTPHeaders != nil })
+	require.NotEqual(t, -1, i, "no endpoint has headers")
+	assert.Equal(t, []string{"shop"}, c.Endpoints[i].HTTPClientConfig.HTTPHeaders.Headers["X-Scope-OrgID"].Values)
+}

@@ -1,0 +1,39 @@
+package chart
+
+import (
+	"encoding/json"
+	"regexp"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/yaml"
+
+	"example.com/platform/autoscale-operator/test/env/chart"
+)
+
+// The tests of cmd/internal/config load the same examples, so the chart has to pass them on unchanged.
+func TestDocumentedEndpoints(t *testing.T) {
+	page := read(t, "..", "..", "..", "docs", "reference", "configuration.md")
+	examples := regexp.MustCompile("(?s)```yaml\n(endpoints:.*?)```").FindAllStringSubmatch(page, -1)
+	require.NotEmpty(t, examples)
+	require.Contains(t, examples[0][1], "X-Scope-OrgID")
+
+	for _, example := range examples {
+		config, err := yaml.YAMLToJSON([]byte(example[1]))
+		require.NoError(t, err)
+		values := chart.Set("crds.enabled=false,endpointSecrets[0].name=prometheus,endpointSecrets[0].keys={token,ca.crt}")
+		require.NoError(t, yaml.Unmarshal([]byte("config: "+string(config)), &values))
+		objects, err := chart.Render(chart.Release{}, values)
+		require.NoError(t, err)
+
+		configMaps := ofKind[corev1.ConfigMap](t, objects, "ConfigMap")
+		require.Len(t, configMaps, 1)
+		var rendered struct {
+			Endpoints json.RawMessage `json:"endpoints"`
+		}
+		require.NoError(t, yaml.Unmarshal([]byte(configMaps[0].Data["config.yaml"]), &rendered))
+		assert.JSONEq(t, string(config), `{"endpoints": `+string(rendered.Endpoints)+`}`)
+	}
+}
