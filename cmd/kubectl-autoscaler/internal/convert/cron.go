@@ -109,6 +109,9 @@ const (
 	maxCronLength = 100
 )
 
+// calendarStart is where the search for periods begins. It is fixed, so that a draft does not depend on today's date.
+var calendarStart = time.Date(2028, 1, 1, 0, 0, 0, 0, time.UTC)
+
 const errIrregular unsupportedError = "its periods are too irregular, so write spec.schedules for it (docs/tasks/surges.md#schedules)"
 
 // translateCron returns recurrences that cover the periods in which KEDA considers the trigger active. They cover
@@ -123,7 +126,7 @@ func translateCron(start, end string) (recurrences []recurrence, exact bool, err
 		return nil, false, fmt.Errorf("metadata.end: %w", err)
 	}
 	isWeekly := onEveryDate(starts) && onEveryDate(ends)
-	from := time.Date(2028, 1, 1, 0, 0, 0, 0, time.UTC)
+	from := calendarStart
 	until := from.AddDate(leapCycleYears, 0, 0)
 	if isWeekly {
 		until = from.Add(week)
