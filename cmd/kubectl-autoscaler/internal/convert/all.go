@@ -43,6 +43,7 @@ func All(ctx context.Context, in *input.Listing, with Settings, options lint.Opt
 		r.Drafts = append(r.Drafts, d)
 	}
 	noteSameNames(r.Drafts, around.groups)
+	noteSharedEndpoints(r.Drafts)
 	r.Drafts = mergeIdentical(r.Drafts)
 	r.HasAlternatives = hasAlternatives(r.Drafts, around.groups)
 	return r

@@ -47,6 +47,8 @@ type Draft struct {
 	noteSources map[Note][]input.Object
 	// servers identifies the Prometheus servers that the source queries, in order of appearance.
 	servers []string
+	// connections has an entry for each Prometheus trigger.
+	connections []connection
 	// sources counts the triggers that the metrics depend on, cpu and memory included.
 	sources int
 	// failsWhenEmpty means that a metric has no valid sample where KEDA reads an empty result as 0.

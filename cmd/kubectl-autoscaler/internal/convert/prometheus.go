@@ -52,8 +52,8 @@ func (d *Draft) timeoutSeconds(t *trigger) int32 {
 // different servers or tenants get different endpoints.
 func (d *Draft) endpointFor(t *trigger) string {
 	address := strings.TrimRight(t.take("serverAddress"), "/")
-	namespace, parameters, headers, tenant := t.take("namespace"), t.take("queryParameters"), t.take("customHeaders"), t.take("cortexOrgID")
-	server := strings.Join([]string{address, namespace, parameters, headers, tenant}, "\n")
+	namespace, parameters, headers, orgID := t.take("namespace"), t.take("queryParameters"), t.take("customHeaders"), t.take("cortexOrgID")
+	server := strings.Join([]string{address, namespace, parameters, headers, orgID}, "\n")
 	if !slices.Contains(d.servers, server) {
 		d.servers = append(d.servers, server)
 	}
@@ -61,6 +61,9 @@ func (d *Draft) endpointFor(t *trigger) string {
 	if i := slices.Index(d.servers, server); i > 0 {
 		endpoint = withSuffix(endpoint, "-"+strconv.Itoa(i+1))
 	}
+	d.connections = append(d.connections, connection{
+		trigger: t.id, endpoint: endpoint, tenant: newTenant(address, namespace, parameters, headers, orgID), login: d.loginOf(t),
+	})
 	d.note(Prerequisite, "The chart value config.endpoints needs an endpoint %q for the serverAddress %s. If it has another name, pass --endpoint.", endpoint, redactAddress(address))
 	configure := func(isSet bool, what, where string) {
 		if isSet {
@@ -69,8 +72,8 @@ func (d *Draft) endpointFor(t *trigger) string {
 	}
 	configure(namespace != "", "a namespace", "params: {namespace: ["+namespace+"]}")
 	configure(parameters != "", "queryParameters ("+keysOf(parameters)+")", "them as params")
-	configure(headers != "", "customHeaders ("+keysOf(headers)+")", "them as http_headers")
-	configure(tenant != "", "a cortexOrgID", "it as X-Scope-OrgID in http_headers")
+	configure(headers != "", "customHeaders ("+keysOf(headers)+")", "them as http_headers: {NAME: {values: [VALUE]}}, or {NAME: {files: [FILE]}} for credentials,")
+	configure(orgID != "", "a cortexOrgID", "it as http_headers: {X-Scope-OrgID: {values: [VALUE]}}")
 	configure(t.takeBool("unsafeSsl", false), "unsafeSsl", "tls_config.insecure_skip_verify")
 	credentials := t.takeCredentials("authModes", "authMode", "awsRegion", "identityOwner", "cloud", "azureManagedPrometheusResourceURL", "credentials")
 	configure(len(credentials) > 0, "credentials ("+strings.Join(credentials, ", ")+")", "the same credentials")
