@@ -19,7 +19,7 @@ import (
 
 // ReleaseStale releases the bindings that name an AutoScaler which is gone (nil), a dry run, or
 // has another target. It returns a wait while a claim is so young that its owner may not be
-// stored yet.
+// stored yet, and while the API server contradicts the cache.
 func (o *Owner) ReleaseStale(ctx context.Context, key types.NamespacedName, a *v1alpha1.AutoScaler) (time.Duration, error) {
 	named, err := o.bindingsOf(ctx, key)
 	if err != nil {
@@ -51,9 +51,13 @@ func (o *Owner) owns(a *v1alpha1.AutoScaler, b *v1alpha1.ScaleBinding) bool {
 func (o *Owner) release(ctx context.Context, cached *v1alpha1.ScaleBinding, a *v1alpha1.AutoScaler) (time.Duration, error) {
 	defer o.Locks.Lock(client.ObjectKeyFromObject(cached))()
 	b, wait, err := o.Arbiter.Abandoned(ctx, cached.Namespace, cached.Name, cached.Spec.OwnerUID)
-	if b != nil {
+	switch {
+	case b != nil:
 		o.BeforeRelease(ctx, b)
 		wait, err = o.leave(ctx, b, a)
+	case wait == 0 && !cached.Free():
+		// Only the live read has kept this claim. If its owner is deleted before the watch has seen it, no event follows.
+		wait = binding.GracePeriod
 	}
 	var broken *binding.InvalidBindingError
 	switch {

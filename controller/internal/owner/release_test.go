@@ -12,8 +12,10 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clocktesting "k8s.io/utils/clock/testing"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/controller/internal/events"
 	"example.com/platform/autoscale-operator/controller/internal/retry"
 	"example.com/platform/autoscale-operator/test/env/fakeapi"
@@ -108,12 +110,24 @@ func TestReleaseStale(t *testing.T) {
 			assert.Equal(t, []string{"cached list ScaleBinding"}, f.Requests)
 		})
 	}
-	t.Run("keeps the claim of an AutoScaler that only the cache lacks", func(t *testing.T) {
-		f := newFixture(t)
-		deleted(f)
-		require.NoError(t, f.releaseStale())
-		assert.Empty(t, f.Writes())
-	})
+	for name, inCache := range map[string]change{
+		"lacks": deleted, "has a namesake of": recreated, "shows as a dry run": dryRun, "shows with another target": retargeted, "shows as invalid": invalid,
+	} {
+		t.Run("keeps the claim of an owner that the cache "+name+", and looks again", func(t *testing.T) {
+			f := newFixture(t, pending)
+			live := f.scaler.DeepCopy()
+			inCache(f)
+			wait, err := f.ReleaseStale(t.Context(), web, f.scaler)
+			require.NoError(t, err)
+			assert.Empty(t, f.Writes())
+			require.Equal(t, binding.GracePeriod, wait)
+
+			f.Remove(live)
+			f.Arbiter.Clock = clocktesting.NewFakePassiveClock(noon.Add(wait))
+			require.NoError(t, f.releaseStale())
+			assert.Equal(t, "5 Free", f.summary())
+		})
+	}
 	t.Run("calls BeforeRelease while the claim lasts", func(t *testing.T) {
 		f, seen := newFixture(t, deleted), ""
 		f.BeforeRelease = func(context.Context, *v1alpha1.ScaleBinding) { seen = f.summary() }
