@@ -27,6 +27,8 @@ type Queue struct {
 	newcomers *lane
 	// writers are running objects whose evaluation has found something to write.
 	writers *lane
+	// postponed are the requests whose running evaluation did not get a slot for writes.
+	postponed map[reconcile.Request]bool
 }
 
 // New returns a queue for WorkersPerWriter × writers workers.
@@ -36,6 +38,7 @@ func New(name string, limiter workqueue.TypedRateLimiter[reconcile.Request], wri
 		due:           newLane(name, WorkersPerWriter*writers),
 		newcomers:     newLane(name+"-new", max(1, writers/2)),
 		writers:       newLane(name+"-writes", writers),
+		postponed:     map[reconcile.Request]bool{},
 	}
 	q.changed = sync.NewCond(&q.mu)
 	go q.dispatch(isRunning)
@@ -90,7 +93,21 @@ func (q *Queue) TakeWriteSlot(request reconcile.Request, priority int) bool {
 	// Whoever else waits cannot have a slot now, or admit would have given it one.
 	q.writers.add(request, priority)
 	q.writers.next()
-	return q.writers.use(request)
+	if q.writers.use(request) {
+		return true
+	}
+	q.postponed[request] = true
+	return false
+}
+
+// Forget resets a request's backoff, unless its evaluation has only postponed a write. Otherwise failing writes that
+// outnumber the slots would never back off.
+func (q *Queue) Forget(request reconcile.Request) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if !q.postponed[request] {
+		q.PriorityQueue.Forget(request)
+	}
 }
 
 // Len returns the number of requests that are due.
@@ -107,6 +124,7 @@ func (q *Queue) Done(request reconcile.Request) {
 	for _, l := range q.lanes() {
 		l.done(request)
 	}
+	delete(q.postponed, request)
 	q.admit()
 }
 

@@ -173,3 +173,28 @@ func TestWriters(t *testing.T) {
 		assert.Contains(t, q.writers.holders, late)
 	})
 }
+
+func TestForget(t *testing.T) {
+	t.Run("keeps the backoff until the request has had a slot for its write", func(t *testing.T) {
+		q := newTestQueue(t)
+		evaluate := func() (hasSlot bool) {
+			request, _ := q.Get()
+			return q.TakeWriteSlot(request, 0)
+		}
+		for _, name := range []string{"first", "second"} {
+			q.Add(requestFor("shop", name))
+			require.True(t, evaluate())
+		}
+		failed := requestFor("shop", "failed")
+		q.AddRateLimited(failed)
+		require.False(t, evaluate())
+		q.Forget(failed)
+		q.Done(failed)
+		assert.Equal(t, 1, q.NumRequeues(failed))
+
+		q.Done(requestFor("shop", "first"))
+		require.True(t, evaluate())
+		q.Forget(failed)
+		assert.Zero(t, q.NumRequeues(failed))
+	})
+}
