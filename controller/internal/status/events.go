@@ -97,7 +97,7 @@ func recordSchedules(record recordFunc, before, next *v1alpha1.DecisionTrace) {
 func transition(was, now *metav1.Condition) bool {
 	switch {
 	case isProblem(now):
-		return was == nil || was.Status != now.Status || was.Reason != now.Reason || isUnconfirmed(was)
+		return was == nil || !isSameState(was, now) || isUnconfirmed(was)
 	case was != nil && was.Reason == v1alpha1.ReasonWaitingForRelease && now.Type == v1alpha1.ConditionBound:
 		return now.Status == metav1.ConditionTrue
 	case now.Reason == v1alpha1.ReasonAwaitingSamples, findsKnownTarget(was, now):

@@ -26,6 +26,7 @@ func TestAnEventIsATransition(t *testing.T) {
 	}{
 		"a problem appears":             {nil, conditionOf(metrics, "False", "NoData"), true},
 		"a problem lasts":               {conditionOf(metrics, "False", "NoData"), conditionOf(metrics, "False", "NoData"), false},
+		"an outage has another symptom": {conditionOf(metrics, "False", "ServerError"), conditionOf(metrics, "False", "Timeout"), false},
 		"a problem changes":             {conditionOf(metrics, "False", "NoData"), conditionOf(metrics, "False", "Timeout"), true},
 		"a problem is mended":           {conditionOf(metrics, "False", "NoData"), conditionOf(metrics, "True", "SamplesValid"), true},
 		"all is well at first":          {nil, conditionOf(metrics, "True", "SamplesValid"), false},

@@ -128,7 +128,7 @@ func (o *Outcome) withoutLoad(next *v1alpha1.AutoScalerStatus) *v1alpha1.AutoSca
 	return steady
 }
 
-// followsLoad reports whether a condition has only another message or another limit.
+// followsLoad reports whether a condition has only another message, another limit or another symptom of the same outage.
 func followsLoad(was, now *metav1.Condition) bool {
 	switch {
 	case was.ObservedGeneration != now.ObservedGeneration:
@@ -144,7 +144,13 @@ func followsLoad(was, now *metav1.Condition) bool {
 	case now.Type == v1alpha1.ConditionScalingEffective && now.Status == metav1.ConditionTrue:
 		return true // the end of a problem can wait, so that one that comes and goes causes few writes
 	}
-	return now.Type == v1alpha1.ConditionScalingLimited || was.Status == now.Status && was.Reason == now.Reason
+	return now.Type == v1alpha1.ConditionScalingLimited || isSameState(was, now)
+}
+
+// isSameState reports whether a condition has kept its status and its cause.
+func isSameState(was, now *metav1.Condition) bool {
+	isSameOutage := IsOutage(was.Reason) && IsOutage(now.Reason)
+	return was.Status == now.Status && (was.Reason == now.Reason || isSameOutage)
 }
 
 // waitChanged reports whether the wait for busy pods, which a restart continues, differs from the stored one. Any

@@ -4,6 +4,7 @@
 //	conditions.go  its conditions
 //	limited.go     the message of each rule of the policy
 //	news.go        whether the status is worth a write
+//	outage.go      the reasons that stand for one outage
 //	events.go      the events that follow that write
 package status
 

@@ -66,7 +66,11 @@ func logKey(e *status.Outcome, able *metav1.Condition) string {
 	}
 	for i := range e.Decision.TotalMetrics {
 		m := &e.Decision.Metrics[i]
-		fmt.Fprint(&key, " ", m.Validity, m.Reason)
+		cause := m.Reason
+		if status.IsOutage(cause) {
+			cause = "outage"
+		}
+		fmt.Fprint(&key, " ", m.Validity, cause)
 	}
 	return key.String()
 }

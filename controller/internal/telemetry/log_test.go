@@ -123,6 +123,9 @@ func TestALineIsLoggedWhenTheDecisionChangesAndNotPerPoll(t *testing.T) {
 		"a metric goes on failing": {
 			func(f *telling) *status.Outcome { e := f.evaluation(5); invalid(e, "Timeout"); return e },
 			func(f *telling) *status.Outcome { e := f.evaluation(5); invalid(e, "Timeout"); return e }, false},
+		"an outage has another symptom": {
+			func(f *telling) *status.Outcome { e := f.evaluation(5); invalid(e, "Timeout"); return e },
+			func(f *telling) *status.Outcome { e := f.evaluation(5); invalid(e, "ServerError"); return e }, false},
 		"a metric fails for another reason": {
 			func(f *telling) *status.Outcome { e := f.evaluation(5); invalid(e, "Timeout"); return e },
 			func(f *telling) *status.Outcome { e := f.evaluation(5); invalid(e, "NoData"); return e }, true},
