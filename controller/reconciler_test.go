@@ -39,6 +39,8 @@ type fixture struct {
 	subscribed bool
 	// awaitsSamples is set until the first sample has arrived.
 	awaitsSamples bool
+	// failure is the reason why the metric has no valid sample, or empty.
+	failure string
 }
 
 func (f *fixture) Subscribe(prometheus.Subscriber, time.Duration, []kubemetrics.Query) {
@@ -50,6 +52,9 @@ func (f *fixture) Unsubscribe(prometheus.Subscriber) { f.subscribed = false }
 func (f *fixture) Samples(_ prometheus.Subscriber, now time.Time) ([]scaling.Sample, time.Time, bool) {
 	if f.awaitsSamples {
 		return []scaling.Sample{{Reason: v1alpha1.ReasonAwaitingSamples}}, time.Time{}, false
+	}
+	if f.failure != "" {
+		return []scaling.Sample{{Validity: scaling.Invalid, Reason: f.failure, Message: "the query failed"}}, now, true
 	}
 	return []scaling.Sample{{Value: float64(f.need), Validity: scaling.Valid, At: now}}, now, true
 }

@@ -129,6 +129,7 @@ func (r *Reconciler) scale(ctx context.Context, s *state, f *count.Facts, pods b
 	result.marking = r.protector().Prepare(ctx, &s.busy, f, pods, &d.Decision)
 	if result.marking.Wait > 0 || !r.hasWriteSlot(f.AutoScaler, true) {
 		result.next = followUp{after: result.marking.Wait, keepStatus: true}
+		result.write.ZeroRetryWaits = s.owner.RetriesZero(to)
 		return result
 	}
 	result.write, result.claim = r.owner().Scale(ctx, &s.owner, *f, s.count.Contention(), to)

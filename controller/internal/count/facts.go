@@ -84,6 +84,8 @@ type Attempt struct {
 	Err  error
 	// Version is the workload's resourceVersion after a success.
 	Version string
+	// ZeroRetryWaits means that nothing was attempted, because the retry of a failed write of 0 is waiting for its turn.
+	ZeroRetryWaits bool
 }
 
 // Succeeded reports whether the count is known to be written.

@@ -85,6 +85,9 @@ func (o *Owner) clearIdle(ctx context.Context, f *count.Facts, contention *v1alp
 	if !f.Claim.Binding.Spec.Idle || f.IdleAfter(write) || write.Err != nil {
 		return nil //nolint:nilerr // a write of 0 may have succeeded although it reported an error
 	}
+	if write.ZeroRetryWaits {
+		return nil // the retry would set the mark again, and each change of it queues another evaluation
+	}
 	version, replicas := write.Version, write.Replicas
 	if !write.Succeeded() {
 		live, err := o.liveScale(ctx, &f.Target)

@@ -20,7 +20,12 @@ type State struct {
 	// scalable is the workload that is not known to lack a scale subresource.
 	scalable types.UID
 	writers  memo.Of[memo.Version, target.Writers]
+	// zeroFailed is set if the last attempt to scale was one to 0, and failed.
+	zeroFailed bool
 }
+
+// RetriesZero reports whether writing this count would repeat a failed attempt to scale to 0.
+func (s *State) RetriesZero(replicas int32) bool { return s.zeroFailed && replicas == 0 }
 
 // FindTarget returns an AutoScaler's workload, or says in the target why there is nothing to scale. A workload
 // without a count is accepted only if it is the owned one, whose count is then restored.

@@ -21,6 +21,13 @@ import (
 func (o *Owner) Scale(ctx context.Context, s *State, f count.Facts, contention *v1alpha1.Contention, replicas int32) (count.Attempt, count.Claim) {
 	defer o.Locks.Lock(f.Target.BindingName())()
 	becomesIdle := replicas == 0 && !f.Claim.Binding.Spec.Idle
+	if becomesIdle && s.zeroFailed {
+		// Setting the mark and taking it back queues the next evaluation at once, so a lasting obstacle has to show first.
+		if err := o.rehearse(ctx, &f); err != nil {
+			s.attempted(replicas, err)
+			return count.Attempt{Err: err}, f.Claim
+		}
+	}
 	if replicas == 0 {
 		if err := o.record(ctx, &f.Claim, f.Record(true, contention)); err != nil {
 			return count.Attempt{Err: err}, f.Claim
@@ -40,10 +47,26 @@ func (o *Owner) Scale(ctx context.Context, s *State, f count.Facts, contention *
 			log.FromContext(ctx).Info("the ScaleBinding stays marked as idle for now", "why", err.Error())
 		}
 	}
-	if apierrors.IsNotFound(write.Err) {
+	s.attempted(replicas, write.Err)
+	return write, f.Claim
+}
+
+// attempted remembers how an attempt to scale has ended.
+func (s *State) attempted(replicas int32, err error) {
+	s.zeroFailed = replicas == 0 && err != nil
+	if apierrors.IsNotFound(err) {
 		s.scalable = ""
 	}
-	return write, f.Claim
+}
+
+// rehearse makes the live reads that precede a write. It does not replace them, because they have to follow the idle mark.
+func (o *Owner) rehearse(ctx context.Context, f *count.Facts) error {
+	ctx, cancel := context.WithTimeout(ctx, claimDeadline)
+	defer cancel()
+	if _, err := o.unchangedScale(ctx, f); err != nil {
+		return err
+	}
+	return o.Arbiter.Verify(ctx, *f.Claim.Ownership)
 }
 
 // write is the only write to /scale. The caller holds the workload's lock and has just read the scale live, whose

@@ -60,6 +60,15 @@ func TestScale(t *testing.T) {
 		assert.False(t, e.scale(0).Sent)
 		assert.Equal(t, "0 Held closed", e.summary())
 	})
+	t.Run("checks again after the mark when it retries a 0", func(t *testing.T) {
+		e := newFixture(t).evaluate()
+		e.Fail(readScale, fakeapi.ErrUnavailable)
+		require.Error(t, e.scale(0).Err)
+		e.Fail(readScale, nil)
+		e.Before(writeBinding, func() { e.personScales(0) })
+		assert.False(t, e.scale(0).Sent)
+		assert.Equal(t, "0 Held closed", e.summary())
+	})
 	t.Run("keeps the mark of a 0 that it has written earlier", func(t *testing.T) {
 		e := newFixture(t, markedIdle).evaluate()
 		e.personScales(0)
