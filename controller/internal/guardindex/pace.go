@@ -64,6 +64,7 @@ type pace struct {
 	// additions is shared by all namespaces. slot is the time that this one has reserved there, or zero.
 	additions *rate.Limiter
 	slot      time.Time
+	denial    denial
 }
 
 func newPace(additions *rate.Limiter) *pace {

@@ -59,10 +59,14 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		}
 		return ctrl.Result{}, nil
 	}
+	if wait := p.denial.retryAfter(now, specs, change); wait > 0 {
+		return ctrl.Result{RequeueAfter: wait}, nil
+	}
 	if wait := p.writeAfter(now, change); wait > 0 {
 		return ctrl.Result{RequeueAfter: wait}, nil
 	}
 	err = r.apply(ctx, change)
+	p.denial.observe(now, specs, err)
 	if err != nil {
 		p.failed()
 	}

@@ -24,8 +24,10 @@ func Earliest(delays ...time.Duration) time.Duration {
 	return earliest
 }
 
-// NewLimiter backs off to the default poll interval at most, so that nothing is left undone for long
-// after an outage.
+// MaxBackoff is the default poll interval, so that nothing is left undone for long after an outage.
+const MaxBackoff = v1alpha1.DefaultPollIntervalSeconds * time.Second
+
+// NewLimiter backs off to MaxBackoff at most.
 func NewLimiter() workqueue.TypedRateLimiter[reconcile.Request] {
-	return workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](5*time.Millisecond, v1alpha1.DefaultPollIntervalSeconds*time.Second)
+	return workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](5*time.Millisecond, MaxBackoff)
 }
