@@ -89,6 +89,9 @@ func (m *Managers) watch(ctx context.Context, k *managerKind, objects cache.Cach
 		}
 	case err != nil && !absent:
 		log.FromContext(ctx).Error(err, "registered replica managers cannot be watched", "resource", k.resource)
+		if informer == nil {
+			return // a failed discovery does not tell whether the kind is installed
+		}
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()

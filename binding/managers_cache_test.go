@@ -175,6 +175,23 @@ func TestOptionalKind(t *testing.T) {
 		awaitCache(t, m, true)
 		assert.ErrorContains(t, m.Find(t.Context(), "shop", "web"), "shop-scaler")
 	})
+	t.Run("stays absent until a discovery succeeds", func(t *testing.T) {
+		var api kedaAPI
+		api.notInstalled.Store(true)
+		m := api.start(t)
+		require.Eventually(t, func() bool { _, absent := m.syncedCache(m.kinds[0]); return absent }, time.Minute, time.Millisecond)
+
+		api.failDiscovery.Store(true)
+		api.notInstalled.Store(false)
+		before := api.discoveries.Load()
+		require.Eventually(t, func() bool { return api.discoveries.Load() > before+2 }, time.Minute, time.Millisecond)
+		require.NoError(t, m.Find(t.Context(), "shop", "web"))
+		require.ErrorIs(t, m.FindLive(t.Context(), "shop", "web"), errDiscovery)
+
+		api.failDiscovery.Store(false)
+		awaitCache(t, m, true)
+		assert.ErrorContains(t, m.Find(t.Context(), "shop", "web"), "shop-scaler")
+	})
 	t.Run("has an empty cache once it is uninstalled", func(t *testing.T) {
 		var api kedaAPI
 		api.uninstalled.Store(true)

@@ -45,7 +45,7 @@ type Cache struct {
 type watch struct {
 	objects  client.Reader
 	informer cache.Informer
-	// notServed is the error of the last check if the kind is not installed.
+	// notServed is the error of the last conclusive check if the kind is not installed.
 	notServed error
 }
 
@@ -167,6 +167,9 @@ func (c *Cache) awaitKind(ctx context.Context, kind Kind, objects cache.Cache) {
 			next.notServed = err
 		default:
 			log.FromContext(ctx).Error(err, "workloads cannot be watched yet", "resource", kind.GroupResource())
+			if informer == nil {
+				return false, nil // a failed discovery does not tell whether the kind is installed
+			}
 		}
 		c.mu.Lock()
 		defer c.mu.Unlock()

@@ -30,12 +30,17 @@ type watched struct {
 	cache     *workload.Cache
 	api       *fakeapi.Server
 	installed atomic.Bool
+	// failDiscovery hides whether the kind is installed.
+	failDiscovery atomic.Bool
 	// listed lets the first list through, events feeds the watch, and reports has the calls of the observer and the listener.
 	listed          chan struct{}
 	events, reports chan string
 }
 
 func (w *watched) RESTMapping(kind schema.GroupKind, versions ...string) (*meta.RESTMapping, error) {
+	if w.failDiscovery.Load() {
+		return nil, fakeapi.ErrUnavailable
+	}
 	if !w.installed.Load() {
 		return nil, &meta.NoKindMatchError{}
 	}
@@ -116,6 +121,12 @@ func TestCache(t *testing.T) {
 		assert.False(t, isCached)
 		assert.True(t, meta.IsNoMatchError(err), "the kind is not installed")
 
+		w.failDiscovery.Store(true)
+		<-time.After(2 * time.Second)
+		_, err = read(statefulSet)
+		assert.True(t, meta.IsNoMatchError(err), "a failed discovery changes nothing")
+
+		w.failDiscovery.Store(false)
 		w.installed.Store(true)
 		<-time.After(2 * time.Second)
 		isCached, err = read(statefulSet)
