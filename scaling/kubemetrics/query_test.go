@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/rest"
@@ -92,6 +93,16 @@ func TestQueryFor(t *testing.T) {
 	t.Run("rejects an empty selector of pods", func(t *testing.T) {
 		_, err := QueryFor("shop", "", podsMetric("rps"))
 		assert.ErrorContains(t, err, "selector is empty")
+	})
+	t.Run("keeps both the labels and the expressions of a selector", func(t *testing.T) {
+		metric := externalMetric("queue")
+		metric.External.Metric.Selector = &metav1.LabelSelector{
+			MatchLabels:      map[string]string{"topic": "orders"},
+			MatchExpressions: []metav1.LabelSelectorRequirement{{Key: "state", Operator: metav1.LabelSelectorOpNotIn, Values: []string{"dead"}}},
+		}
+		q, err := QueryFor("shop", "", metric)
+		require.NoError(t, err)
+		assert.Equal(t, "state notin (dead),topic=orders", q.request.metricSelector)
 	})
 	t.Run("accepts a metric without a selector", func(t *testing.T) {
 		metric := externalMetric("queue")

@@ -45,3 +45,18 @@ func TestReadMissingPods(t *testing.T) {
 		})
 	}
 }
+
+func TestReadYielded(t *testing.T) {
+	for reason, want := range map[string]bool{
+		v1alpha1.ReasonConflictingHPA:     true,
+		v1alpha1.ReasonConflictingManager: true,
+		v1alpha1.ReasonHeldByAnother:      false,
+		v1alpha1.ReasonClaimHeld:          false,
+	} {
+		t.Run(reason, func(t *testing.T) {
+			var a v1alpha1.AutoScaler
+			a.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionBound, Reason: reason}}
+			assert.Equal(t, want, Read(&a, nil, time.Now()).Yielded)
+		})
+	}
+}

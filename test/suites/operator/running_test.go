@@ -32,6 +32,8 @@ func TestEachKindOfObjectWakesItsAutoScaler(t *testing.T) {
 	c.awaitReason("web", v1alpha1.ConditionTargetAvailable, "False TargetNotFound", "an AutoScaler")
 	c.create(builders.Deployment(c.namespace, "web", 2))
 	c.awaitReplicas("web", 4, "a Deployment")
+	// The first write schedules another evaluation, which would notice the new query even without a watch.
+	c.awaitReason("web", v1alpha1.ConditionReady, "True Managing", "the evaluation after the first write")
 
 	var profile v1alpha1.MetricProfile
 	require.NoError(t, c.user.Get(t.Context(), client.ObjectKey{Name: c.profile()}, &profile))
