@@ -8,6 +8,7 @@ spec:
   endpoint: main
   query: sum(queue_length{namespace=$namespace, queue=$queue})
   semantics: Backlog
+  # This reads low if samples arrive late; see docs/tasks/metric-profiles.md#rates.
   arrivalRateQuery: sum(rate(queue_arrived_total{namespace=$namespace, queue=$queue}[2m]))
   clearanceSeconds: 300
   allowedNamespaces: [production]
@@ -18,7 +19,8 @@ spec:
     pattern: '[a-z]+(-[a-z]+)*'
   freshness:
     query: max(time() - timestamp(queue_length{namespace=$namespace, queue=$queue}))
-    maxAgeSeconds: 60
+    # More than the scrape interval plus the samples' delay.
+    maxAgeSeconds: 90
 ---
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler

@@ -6,7 +6,8 @@ metadata:
   name: requests
 spec:
   endpoint: main
-  query: sum by (namespace, deployment) (rate(http_requests_total[1m]))
+  # The range and the offset allow for slow scrapes and late samples; see docs/tasks/metric-profiles.md#rates.
+  query: sum by (namespace, deployment) (rate(http_requests_total[2m] offset 30s))
   semantics: Total
   series: PerTarget
   seriesLabels:

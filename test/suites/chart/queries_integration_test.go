@@ -357,12 +357,18 @@ func evaluate(t *testing.T, kind string, all []series, want map[string]float64) 
 
 func promtool(t *testing.T, all []series, exprTests []exprTest) {
 	t.Helper()
+	promtoolWithStep(t, scrapeTime, all, exprTests)
+}
+
+// promtoolWithStep runs the tests on series whose values are the given number of seconds apart.
+func promtoolWithStep(t *testing.T, step int, all []series, exprTests []exprTest) {
+	t.Helper()
 	all = slices.Clone(all)
 	slices.SortFunc(all, func(a, b series) int { return strings.Compare(a.Series, b.Series) })
 	all = slices.Compact(all) // pods share a ReplicaSet
 	file := filepath.Join(t.TempDir(), "test.json")
 	text, err := json.Marshal(map[string]any{"tests": []any{map[string]any{
-		"interval": fmt.Sprint(scrapeTime, "s"), "input_series": all, "promql_expr_test": exprTests,
+		"interval": fmt.Sprint(step, "s"), "input_series": all, "promql_expr_test": exprTests,
 	}}})
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(file, text, 0o600))

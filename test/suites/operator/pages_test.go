@@ -26,6 +26,7 @@ import (
 	"example.com/platform/autoscale-operator/test/env/builders"
 	"example.com/platform/autoscale-operator/test/env/crds"
 	"example.com/platform/autoscale-operator/test/env/fixture"
+	"example.com/platform/autoscale-operator/test/env/readypod"
 	"example.com/platform/autoscale-operator/test/env/script"
 )
 
@@ -75,7 +76,7 @@ func scaledObject() *unstructured.Unstructured {
 func (r *reader) clear() {
 	r.Helper()
 	in := client.InNamespace(r.namespace)
-	for _, obj := range []client.Object{&autoscalingv2.HorizontalPodAutoscaler{}, scaledObject(), &v1alpha1.AutoScaler{}, &appsv1.Deployment{}} {
+	for _, obj := range []client.Object{&autoscalingv2.HorizontalPodAutoscaler{}, scaledObject(), &v1alpha1.AutoScaler{}, &appsv1.Deployment{}, &corev1.Pod{}} {
 		require.NoError(r, r.user.DeleteAllOf(r.Context(), obj, in))
 	}
 	require.NoError(r, r.user.DeleteAllOf(r.Context(), &v1alpha1.MetricProfile{}))
@@ -92,6 +93,17 @@ func (r *reader) manage() {
 	require.NoError(r, client.IgnoreAlreadyExists(err))
 	r.create(builders.Deployment(r.namespace, service, demanded), builders.MakeAutoScaler(r.namespace, service).Target(service).Metric("request-rate", qps, "100").Obj())
 	r.awaitHeld()
+}
+
+// startPods creates the three pods of the first example, with a load that requires the demanded count.
+func (r *reader) startPods() {
+	r.Helper()
+	pods := []string{service + "-a", service + "-b", service + "-c"}
+	template := &builders.Deployment(r.namespace, service, 0).Spec.Template
+	for _, name := range pods {
+		require.NoError(r, readypod.Create(r.Context(), r.user, r.key(name), template))
+	}
+	r.Metrics.On("sum by (pod)").PerPod("130", pods...)
 }
 
 func (r *reader) awaitHeld() {
@@ -166,6 +178,7 @@ func TestAReaderWhoFollowsAPageGetsWhatItSays(t *testing.T) {
 		check func(r *reader)
 	}{
 		{"metric-profiles", func(r *reader) {
+			r.startPods()
 			r.follow(firstProfile)
 			assert.Equal(r, v1alpha1.PhaseHeld, r.binding().Status.Phase)
 		}},
@@ -177,7 +190,11 @@ func TestAReaderWhoFollowsAPageGetsWhatItSays(t *testing.T) {
 			r.follow("security")
 		}},
 		{"manual-takeover", held},
-		{"migration", held},
+		{"migration", func(r *reader) {
+			r.startPods()
+			r.run("kubectl apply -f profile.yaml") // the drill has to break the profile that readers have
+			held(r)
+		}},
 		{"troubleshooting", (*reader).troubleshooting},
 		{"runbooks", (*reader).runbooks},
 		{"disaster-recovery", (*reader).disaster}, // must be last because it deletes the CRDs
@@ -207,6 +224,7 @@ func (r *reader) breakGlass() {
 
 // gitops follows the page and validates its Argo CD and Flux objects against their CRDs.
 func (r *reader) gitops() {
+	r.startPods()
 	r.follow(firstProfile)
 	r.follow("gitops")
 	r.run(`kubectl apply -f order-service.yaml

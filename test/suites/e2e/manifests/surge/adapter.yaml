@@ -6,4 +6,4 @@ rules:
         namespace: {resource: namespace}
         service: {resource: service}
     name: {as: arrivals}
-    metricsQuery: sum by (<<.GroupBy>>) (irate(<<.Series>>{<<.LabelMatchers>>}[20s]))
+    metricsQuery: sum by (<<.GroupBy>>) (irate(<<.Series>>{<<.LabelMatchers>>}[3m]) and <<.Series>>{<<.LabelMatchers>>})

@@ -16,5 +16,5 @@ spec:
     - type: prometheus
       metadata:
         serverAddress: PROMETHEUS
-        query: sum(irate(gateway_requests_total{service="web"}[20s]))
+        query: sum(irate(gateway_requests_total{service="web"}[3m]) and gateway_requests_total{service="web"})
         threshold: "6"
