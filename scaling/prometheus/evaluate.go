@@ -7,8 +7,9 @@ import (
 	"example.com/platform/autoscale-operator/scaling"
 )
 
-// checkLabels is the first advice for a result without series, which is most often due to a typo.
-const checkLabels = "check that its metric name, labels and parameters match the series in Prometheus"
+// noDataAdvice names the usual causes of a result without series: a typo, and a range that holds fewer than two samples.
+const noDataAdvice = "check that its metric name, labels and parameters match the series in Prometheus, " +
+	"then that the range of any rate covers two scrape intervals plus the samples' delay (docs/tasks/metric-profiles.md#rates)"
 
 // evaluate returns the metric's sample. A doubtful load may be too low, so it is used to
 // scale up only. An arrival rate or a source that is unknown makes the load doubtful.
@@ -94,10 +95,10 @@ func (m *MetricQuery) selectPoint(r *result, emptyIsZero bool) (p point, problem
 		p.at = r.arrived.Add(r.clockOffset)
 	case !found && single:
 		problem = r.sample(scaling.Invalid, ReasonNoData, "the query matched no series; %s. "+
-			"Only if they are right and the series disappears without load, set the profile's onEmpty to Zero", checkLabels)
+			"Only if they are right and the series disappears without load, set the profile's onEmpty to Zero", noDataAdvice)
 	case !found:
 		problem = r.sample(scaling.Invalid, ReasonNoData, "the query returned no series whose labels %s and %s name this workload; %s",
-			m.Series.Namespace, m.Series.Target, checkLabels)
+			m.Series.Namespace, m.Series.Target, noDataAdvice)
 	case p.kind == duplicate && single:
 		problem = r.sample(scaling.Invalid, ReasonMultipleSeries, "the query returned %d series; aggregate them into one, for example with sum()", r.count)
 	case p.kind == duplicate:

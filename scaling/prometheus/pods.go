@@ -79,5 +79,5 @@ func (m *MetricQuery) usage(r *result) scaling.Sample {
 	case r.count > 0:
 		return r.sample(scaling.Invalid, ReasonNoData, "no series of the per-pod query has the label %q; check the profile's perPod.podLabel", m.PodLabel)
 	}
-	return r.sample(scaling.Invalid, ReasonNoData, "the per-pod query matched no series; %s", checkLabels)
+	return r.sample(scaling.Invalid, ReasonNoData, "the per-pod query matched no series; %s", noDataAdvice)
 }
