@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -60,7 +61,7 @@ func TestAuditFindings(t *testing.T) {
 		assert.Contains(t, result.out, "AutoScaler empty lacks a metric: MetricsAvailable=False NoData")
 		assert.Contains(t, result.out, "AutoScaler lost lacks a metric: MetricsAvailable=False ProfileNotFound")
 
-		result = c.plugin(reader, "audit", "--fail-on=failing", c.backdated("lastTransitionTime"))
+		result = c.plugin(reader, "audit", "--fail-on=failing", c.backdated(time.Now(), "lastTransitionTime"))
 		assert.Equal(t, 1, result.code)
 		assert.Contains(t, result.err, "2 failing")
 	})

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -47,9 +46,7 @@ func (c *collector) runChecks(ctx context.Context, known map[targetID]facts) []O
 			continue
 		}
 		f := known[id]
-		if slices.Contains(fault.Resources, string(corev1.ResourceCPU)) {
-			f.lacksCPURequest = true
-		}
+		f.missingRequests = append(f.missingRequests, fault.Resources...)
 		switch {
 		case slices.Contains(skipped, fault.Check):
 		case fault.Check == "":

@@ -133,14 +133,18 @@ type target struct {
 	appliersWithoutCount []string
 	// progressed is when its latest rollout last advanced.
 	progressed time.Time
+	// availabilityChanged is when its condition Available last changed, if it has one.
+	availabilityChanged time.Time
 }
 
 func newTarget(w *workload.Workload, countErr error) *target {
 	applied := readLastApplied(w)
+	conditions := conditionsOf(w)
 	t := &target{
 		targetID: targetID{w.GetNamespace(), w.Key()}, apiVersion: w.Kind.APIVersion, resource: w.Kind.GroupResource(), uid: w.GetUID(),
 		replicas: w.Replicas, ready: w.Ready, writers: writers(w),
-		labels: w.GetLabels(), document: workloadDocument(w), progressed: lastProgress(w),
+		labels: w.GetLabels(), document: workloadDocument(w),
+		progressed: lastProgress(w, conditions["Progressing"]), availabilityChanged: conditions["Available"].LastTransitionTime.Time,
 		applied: applied.evidence(w), appliersWithoutCount: applied.appliersWithoutCount(w),
 	}
 	if countErr != nil {
@@ -163,8 +167,9 @@ type facts struct {
 	bindingsUnknown bool
 	// faults are the linter's findings for its autoscalers.
 	faults []lint.Finding
-	// lacksCPURequest is set even if the finding is accepted, or is left out because the LimitRanges are unknown.
-	lacksCPURequest bool
+	// missingRequests has the resources of a missing-request finding, even if that is accepted, or is left out because the
+	// LimitRanges are unknown.
+	missingRequests []string
 	// These are the linter's verdict on the applied count.
 	isCountHarmless, isCountAccepted bool
 	// hpaCount is empty unless an HPA or a ScaledObject has the count.

@@ -28,8 +28,8 @@ type manager struct {
 	created time.Time
 	// unknownMetrics are those of an HPA that have no value, while another keeps its conditions healthy.
 	unknownMetrics []string
-	// lacksOnlyCPU is true for an HPA whose only trouble is that no pod has a usable CPU sample.
-	lacksOnlyCPU bool
+	// gap is nil unless a deploy could explain what an HPA lacks.
+	gap *sampleGap
 	// utilizations are the resources whose utilization an HPA has measured for whole pods.
 	utilizations sets.Set[string]
 	// controllers are the field managers that act for it.
@@ -41,7 +41,7 @@ func newManager(found *binding.ManagerError, obj client.Object) *manager {
 	switch obj := obj.(type) {
 	case *autoscalingv2.HorizontalPodAutoscaler:
 		m.failure, m.unknownMetrics, m.utilizations = hpaFailure(obj), unknownMetrics(obj), measuredUtilizations(obj)
-		m.lacksOnlyCPU = lacksOnlyCPU(obj)
+		m.gap = findSampleGap(obj)
 	case *unstructured.Unstructured:
 		if m.Kind == input.KindScaledObject {
 			m.failure, m.Paused = scaledObjectHealth(obj)
@@ -70,7 +70,7 @@ func managerNotes(f *facts) []string {
 		case len(m.unknownMetrics) > 0 && m.failureAt(f.now) == "":
 			notes = append(notes, fmt.Sprintf("%s is new, and has no value for %s yet", m.Manager, strings.Join(m.unknownMetrics, " and ")))
 		case f.awaitsNewPods(m):
-			notes = append(notes, m.String()+" has no value for the CPU of the new pods yet")
+			notes = append(notes, m.String()+" "+m.gap.describe())
 		}
 	}
 	if f.hpaCount == guard.Preserved {
