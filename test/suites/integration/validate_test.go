@@ -12,6 +12,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"k8s.io/client-go/tools/clientcmd"
+	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 
 	"example.com/platform/autoscale-operator/test/env"
 	"example.com/platform/autoscale-operator/test/env/builders"
@@ -122,6 +124,28 @@ func TestValidateOnServer(t *testing.T) {
 			assert.Regexp(t, tc.want, output)
 		})
 	}
+	t.Run("fails with a token that the server rejects", func(t *testing.T) {
+		config, err := clientcmd.LoadFromFile(environment.Kubeconfig())
+		require.NoError(t, err)
+		config.AuthInfos[config.Contexts[config.CurrentContext].AuthInfo] = &clientcmdapi.AuthInfo{Token: "expired"}
+		expired := filepath.Join(t.TempDir(), "config")
+		require.NoError(t, clientcmd.WriteToFile(*config, expired))
+
+		code, output := validate(t, files{"a.yaml": second}, namespace, "--kubeconfig="+expired)
+
+		assert.Equal(t, 2, code, output)
+		assert.Contains(t, output, "check the kubeconfig and its credentials")
+	})
+	t.Run("passes a count that the AutoScaler in the cluster accepts", func(t *testing.T) {
+		accepting := h.autoscalerNamed("accepting").Target("accepted").Obj()
+		accepting.Annotations = map[string]string{"accept.autoscale.example.com/sets-replicas": "on purpose"}
+		h.create(accepting)
+
+		code, output := validate(t, counted("accepted", overlay), "--checks-as-errors")
+
+		assert.Zero(t, code, output)
+		assert.Contains(t, output, "1 accepted")
+	})
 	t.Run("stores nothing", func(t *testing.T) {
 		assert.Equal(t, "stored=scaled ", h.mustKubectl("get", "hpa,scaledobjects", "-o", "jsonpath={range .items[*]}{.metadata.name}={.spec.scaleTargetRef.name} {end}"))
 	})
