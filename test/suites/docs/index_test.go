@@ -20,6 +20,7 @@ const index = "docs/README.md"
 var releasedPaths = []string{
 	"docs/chart.md#metricprofiles",
 	"docs/concepts/guard.md",
+	"docs/concepts/ownership.md#permissions",
 	"docs/conditions.md",
 	"docs/configuration.md",
 	"docs/configuration.md#deprecated-keys-and-flags",

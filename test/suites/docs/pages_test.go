@@ -24,7 +24,7 @@ import (
 
 // pages are those whose fenced blocks this package, test/suites/operator and test/suites/upgrade check.
 var pages = []string{
-	"autoscaler", "busy-pods", "ci-dry-run", "gitops", "handover", "helm-charts", "install",
+	"audit", "autoscaler", "busy-pods", "ci-dry-run", "gitops", "handover", "helm-charts", "install",
 	"manual-takeover", "metric-profiles#Scale on a Prometheus metric", "migration", "runbooks#Back up and restore",
 	"security", "surges", "troubleshooting", "tutorial", "upgrade",
 }

@@ -56,7 +56,7 @@ func TestAuditPermissions(t *testing.T) {
 	})
 
 	t.Run("the manual's role completes the audit", func(t *testing.T) {
-		blocks, err := script.Read("../../../docs/concepts/ownership.md")
+		blocks, err := script.Read("../../../docs/tasks/audit.md")
 		require.NoError(t, err)
 		i := slices.IndexFunc(blocks, func(b script.Block) bool { return b.File() == "audit-role.yaml" })
 		require.NotEqual(t, -1, i)

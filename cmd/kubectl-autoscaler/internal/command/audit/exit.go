@@ -59,7 +59,7 @@ func (o *options) forbiddenError(resources []string) error {
 		return nil
 	}
 	problem := "you are not allowed to list " + strings.Join(resources, ", ")
-	role := lint.Manual("docs/concepts/ownership.md#permissions")
+	role := lint.Manual("docs/tasks/audit.md#permissions")
 	if needsEveryOwner {
 		return fmt.Errorf("%s, so --fail-on unowned could never fail; ask for the role in %s, or use --skip-forbidden without unowned", problem, role)
 	}
