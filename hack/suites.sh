@@ -30,9 +30,9 @@ suite() {
 		"$MAKE" "$1" ;;
 	ownership) ## A short run of the races. Their rounds have a deadline, so no other test shares this step.
 		named_tests race 'TestFC30_.*' ;;
-	smoke) ## A part of test-operator: changes of leader, scaling by hand in an outage, audit, and the README.
+	smoke) ## A part of test-operator: changes of leader, scaling by hand in an outage, the watches, audit, and the README.
 		named_tests operator 'TestALeaderThatCannotRenew.*' 'TestAStandbyTakesOver.*' TestManualScale \
-			TestThePluginShowsWhoOwnsAndWhy TestAuditFindings TestREADME ;;
+			TestThePluginShowsWhoOwnsAndWhy TestAuditFindings TestREADME TestEachKindOfObjectWakesItsAutoScaler ;;
 	integration) ## The reconciler, admission, the guard, the chart, the Makefile, deploy tools and compatibility.
 		go_test integration -p=2 -parallel=4 "${ci_packages[@]}" ;;
 	apiserver) ## Install, claim, guard, scale and deploy on another Kubernetes version. APISERVER=path/to/kube-apiserver
