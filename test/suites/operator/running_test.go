@@ -27,7 +27,7 @@ func TestEachKindOfObjectWakesItsAutoScaler(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, sharedEnv)
 	c.load(400)
-	a := c.autoscaler("web").Poll(3600).Obj()
+	a := c.autoscaler("web").Poll(3600).UpAtOnce().Obj()
 	c.create(a)
 	c.awaitReason("web", v1alpha1.ConditionTargetAvailable, "False TargetNotFound", "an AutoScaler")
 	c.create(builders.Deployment(c.namespace, "web", 2))
