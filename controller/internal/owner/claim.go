@@ -89,7 +89,7 @@ func (o *Owner) confirm(ctx context.Context, f *count.Facts, contention *v1alpha
 	ctx, cancel := context.WithTimeout(ctx, claimDeadline)
 	defer cancel()
 	// The record comes first, because the confirmation changes the facts that it was derived from.
-	if err := o.record(ctx, c, f.Record(f.Idle() || recorded.Binding.Idle, contention)); err != nil {
+	if err := o.recordBeforeConfirming(ctx, f, f.Record(f.Idle() || recorded.Binding.Idle, contention)); err != nil {
 		return err
 	}
 	confirmed, err := o.Arbiter.Confirm(ctx, c.Binding, f.Target.UID, f.Guard())
@@ -97,6 +97,18 @@ func (o *Owner) confirm(ctx context.Context, f *count.Facts, contention *v1alpha
 		c.Binding = confirmed
 	}
 	return err
+}
+
+// recordBeforeConfirming returns a *binding.ManagerError instead of recording a stop that yielding would take back. Each of
+// those changes would queue another evaluation, until the cache has seen the replica manager.
+func (o *Owner) recordBeforeConfirming(ctx context.Context, f *count.Facts, z binding.Zero) error {
+	if b := f.Claim.Binding; z.Stopped && !b.Spec.Stopped && !b.Confirmed(f.Target.UID) {
+		err := o.Arbiter.Managers.FindLive(ctx, b.Namespace, string(f.Target.Key))
+		if errors.As(err, new(*binding.ManagerError)) { // Confirm reports a failed lookup.
+			return err
+		}
+	}
+	return o.record(ctx, &f.Claim, z)
 }
 
 // findWhoseZero notes in the claim whose a count of 0 is, and returns the record that it went by.
