@@ -77,7 +77,7 @@ func (o *Options) checkOnServer(ctx context.Context, r *repository, files *conte
 		}
 	}
 	files.set.Unread = append(files.set.Unread, s.unchecked...)
-	return added, cmp.Or(err, ctx.Err(), s.failure())
+	return added, cmp.Or(ctx.Err(), s.failure(), err)
 }
 
 func (s *server) skip(i *item, why string) {

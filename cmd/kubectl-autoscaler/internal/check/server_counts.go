@@ -77,13 +77,15 @@ func (s *server) checkReplicas(ctx context.Context, linter *lint.Linter, i *item
 		s.skip(i, err.Error())
 	}
 	for n := range all {
-		if a := &all[n]; !a.Spec.DryRun && targetOf(a) == id && linter.ResetsCount(a, d.Document) {
-			message := fmt.Sprintf("AutoScaler %q in the cluster owns this count, but %s", a.Name, linter.CountAdvice(a, d.Document))
-			f := i.addFinding(LevelNote, RuleServer, d.kind.ReplicasField(), message)
-			f.Check = lint.SetsReplicas
-			f.Reason = linter.CountAcceptance(a, d.Document)
-			return
+		a := &all[n]
+		if a.Spec.DryRun || targetOf(a) != id || !linter.ResetsCount(a, d.Document) {
+			continue
 		}
+		message := fmt.Sprintf("AutoScaler %q in the cluster owns this count, but %s", a.Name, linter.CountAdvice(a, d.Document))
+		f := i.addFinding(LevelNote, RuleServer, d.kind.ReplicasField(), message)
+		f.Check = lint.SetsReplicas
+		f.Reason = linter.CountAcceptance(a, d.Document)
+		return
 	}
 }
 

@@ -11,7 +11,7 @@ import (
 )
 
 func TestSharedEndpoint(t *testing.T) {
-	const otherServer, otherCredentials = "another server or tenant", "other credentials"
+	const otherServer, otherLogin = "another server or tenant", "other credentials"
 	with := func(settings string) string {
 		return prometheusTrigger("", "sum(jobs)", "ignoreNullValues: 'false', "+settings)
 	}
@@ -29,7 +29,7 @@ func TestSharedEndpoint(t *testing.T) {
 		"cortexOrgIDs":           {with("cortexOrgID: secret"), with(""), otherServer},
 		"namespaces":             {with("namespace: a"), with("namespace: b"), otherServer},
 		"parameters":             {with("queryParameters: tenant=secret-a"), with("queryParameters: tenant=secret-b"), otherServer},
-		"TriggerAuthentications": {login("name: login"), login("name: login"), otherCredentials},
+		"TriggerAuthentications": {login("name: login"), login("name: login"), otherLogin},
 	} {
 		t.Run("asks to review both drafts for different "+name, func(t *testing.T) {
 			out, report, code := run(t, in("east", tc.east)+in("west", tc.west))
@@ -60,7 +60,7 @@ func TestSharedEndpoint(t *testing.T) {
 	})
 	t.Run("compares the credentials of one ScaledObject's triggers", func(t *testing.T) {
 		_, report, _ := run(t, in("east", login("name: a"), login("name: b")))
-		assertReview(t, report, "prometheus-0.*"+otherCredentials, "prometheus-1.*"+otherCredentials)
+		assertReview(t, report, "prometheus-0.*"+otherLogin, "prometheus-1.*"+otherLogin)
 	})
 	for name, tc := range map[string]struct {
 		namespace string

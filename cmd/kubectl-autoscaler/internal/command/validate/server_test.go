@@ -142,6 +142,7 @@ func TestServerFailure(t *testing.T) {
 
 			assert.Equal(t, cli.ExitError, code)
 			assert.Contains(t, errs, server.URL)
+			assert.Contains(t, errs, "check the kubeconfig")
 		})
 	}
 }
