@@ -85,10 +85,13 @@ func testLabels(bed *adviceBed) {
 	const unlabeled = "{apiVersion: v1, kind: Namespace, metadata: {name: production}}"
 	readme, err := os.ReadFile("../../../README.md")
 	require.NoError(bed.t, err)
+	// Only "production" is replaced with the user's namespace, and the README uses a different name.
+	label := regexp.MustCompile(`kubectl label namespace \S+ (.*)`).FindStringSubmatch(string(readme))
+	require.NotNil(bed.t, label, "the README labels no namespace")
 	for name, tc := range map[string]struct{ namespace, command string }{
 		"the manifest":         {block(bed.t, "guard", "# namespace.yaml"), ""},
 		"the manual's command": {unlabeled, block(bed.t, "guard", "label namespace")},
-		"the README's command": {unlabeled, regexp.MustCompile(`kubectl label .*`).FindString(string(readme))},
+		"the README's command": {unlabeled, "kubectl label namespace production " + label[1]},
 	} {
 		bed.run("keep-count/outlasts Flux with "+name, func(u *user) {
 			var objects []*unstructured.Unstructured
