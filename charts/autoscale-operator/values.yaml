@@ -190,13 +190,19 @@ certificates:
   # In mode cert-manager, an existing issuer to use, in the form {group: …, kind: …, name: …}.
   # By default, the release creates its own CA.
   issuerRef: {}
+  # In mode cert-manager, the common name of the serving certificate, if the issuer requires one.
+  commonName: ""
+  # In mode cert-manager, the key of the serving certificate, for example {algorithm: RSA, size: 4096}.
+  # By default, it is ECDSA with 256 bits.
+  privateKey: {}
   # In mode cert-manager, the lifetime of the release's own CA.
   caDuration: 87600h
   # In mode cert-manager, how long before it expires the CA is renewed. It keeps its key.
   caRenewBefore: 8760h
   # In mode cert-manager, the lifetime of the serving certificate.
   duration: 2160h
-  # In mode cert-manager, how long before it expires the serving certificate is renewed.
+  # In mode cert-manager, how long before it expires the serving certificate is renewed. With issuerRef,
+  # a third of duration, as by default, means a third of the lifetime that the issuer grants.
   renewBefore: 720h
 
 crds:
@@ -302,9 +308,10 @@ topologySpreadConstraints:
     whenUnsatisfiable: ScheduleAnyway
 # Priority class of the pods. If it is empty, the cluster's default applies.
 priorityClassName: ""
-# Additional annotations of the pods.
+# Additional annotations of the pods. Those whose value is "false" or "disabled", such as a service
+# mesh's opt-out, also go on the pod of helm test.
 podAnnotations: {}
-# Additional labels of the pods.
+# Additional labels of the pods. Those whose value is "false" or "disabled" also go on the pod of helm test.
 podLabels: {}
 # Annotations of the Deployment.
 deploymentAnnotations: {}

@@ -39,6 +39,16 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | 
 {{- mergeOverwrite (include "autoscale-operator.labels" .root | fromYaml) (.labels | default dict) | toYaml -}}
 {{- end -}}
 
+{{- /* The labels or annotations that turn something off, for the pod of helm test. It must not get the others:
+they can ask for a sidecar, with which it never ends, or name a container that it does not have. */ -}}
+{{- define "autoscale-operator.optOuts" -}}
+{{- $optOuts := dict }}
+{{- range $key, $value := . }}
+{{- if has $value (list "false" "disabled") }}{{ $_ := set $optOuts $key $value }}{{ end }}
+{{- end }}
+{{- toJson $optOuts }}
+{{- end -}}
+
 {{- define "autoscale-operator.serviceAccount" -}}
 {{- if .Values.serviceAccount.name -}}
 {{- .Values.serviceAccount.name -}}
@@ -177,6 +187,11 @@ namespaceSelector:
 {{- $seconds = add $seconds (mul (regexFind "[0-9]+" . | atoi) $unit) }}
 {{- end }}
 {{- $seconds }}
+{{- end -}}
+
+{{- /* The seconds of a Certificate's duration. Null stands for cert-manager's default. */ -}}
+{{- define "autoscale-operator.lifeSeconds" -}}
+{{- include "autoscale-operator.seconds" (. | default "2160h") }}
 {{- end -}}
 
 {{- /* The operator's own configuration. */ -}}

@@ -31,8 +31,12 @@ spec:
   isCA: true
   commonName: {{ printf "%s-ca" $name }}
   secretName: {{ $name }}-ca
-  duration: {{ .Values.certificates.caDuration }}
-  renewBefore: {{ .Values.certificates.caRenewBefore }}
+  {{- with .Values.certificates.caDuration }}
+  duration: {{ . }}
+  {{- end }}
+  {{- with .Values.certificates.caRenewBefore }}
+  renewBefore: {{ . }}
+  {{- end }}
   privateKey:
     algorithm: ECDSA
     size: 256
@@ -63,14 +67,24 @@ metadata:
     {{- include "autoscale-operator.labels" . | nindent 4 }}
 spec:
   secretName: {{ include "autoscale-operator.certSecret" . }}
-  duration: {{ .Values.certificates.duration }}
+  {{- with .Values.certificates.duration }}
+  duration: {{ . }}
+  {{- end }}
+  {{- /* Without renewBefore, cert-manager renews a third before the real end. With it, a certificate whose life
+  the issuer has shortened can be due at once, and is then renewed in a loop. */}}
+  {{- $life := include "autoscale-operator.lifeSeconds" .Values.certificates.duration | int64 }}
+  {{- $isThird := eq (include "autoscale-operator.seconds" .Values.certificates.renewBefore | mul 3) $life }}
+  {{- if and .Values.certificates.renewBefore (or $own (not $isThird)) }}
   renewBefore: {{ .Values.certificates.renewBefore }}
+  {{- end }}
+  {{- with .Values.certificates.commonName }}
+  commonName: {{ quote . }}
+  {{- end }}
   dnsNames:
     {{- include "autoscale-operator.dnsNames" . | nindent 4 }}
   usages: [digital signature, key encipherment, server auth]
   privateKey:
-    algorithm: ECDSA
-    size: 256
+    {{- .Values.certificates.privateKey | default (dict "algorithm" "ECDSA" "size" 256) | toYaml | nindent 4 }}
     rotationPolicy: Always
   issuerRef:
     {{- if $own }}

@@ -20,7 +20,9 @@ spec:
     - port: {{ ternary "https" "http" .Values.metrics.secure }}-metrics
       # The namespace of an AutoScaler and the name of an endpoint are the operator's to tell.
       honorLabels: true
-      interval: {{ .Values.metrics.serviceMonitor.interval }}
+      {{- with .Values.metrics.serviceMonitor.interval }}
+      interval: {{ . }}
+      {{- end }}
       {{- with .Values.metrics.serviceMonitor.scrapeTimeout }}
       scrapeTimeout: {{ . }}
       {{- end }}

@@ -8,7 +8,8 @@ metadata:
   labels:
     {{- include "autoscale-operator.labels" . | nindent 4 }}
 spec:
-  maxUnavailable: {{ .Values.podDisruptionBudget.maxUnavailable }}
+  {{- /* A budget without a number allows no eviction. */}}
+  maxUnavailable: {{ .Values.podDisruptionBudget.maxUnavailable | default 1 }}
   # A replica that is not ready protects nothing.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:

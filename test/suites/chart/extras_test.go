@@ -1,12 +1,15 @@
 package chart
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
+	"sigs.k8s.io/yaml"
 
 	"example.com/platform/autoscale-operator/test/env/chart"
 )
@@ -28,6 +31,32 @@ func TestCommonLabels(t *testing.T) {
 		assert.Equal(t, "all", deployment.Labels["team"])
 		assert.Equal(t, "pods", deployment.Spec.Template.Labels["team"])
 		assert.Equal(t, "monitoring", find(t, objects, "ServiceMonitor", chart.Name).GetLabels()["team"])
+	})
+}
+
+func TestHelmTestPod(t *testing.T) {
+	var values map[string]any
+	require.NoError(t, yaml.Unmarshal([]byte(`
+commonLabels: {team: platform}
+podLabels: {sidecar.istio.io/inject: "false", azure.workload.identity/use: "true"}
+podAnnotations:
+  linkerd.io/inject: disabled
+  vault.hashicorp.com/agent-inject: "true"
+  container.apparmor.security.beta.kubernetes.io/manager: runtime/default`), &values))
+	files, err := chart.Files(&chart.Release{}, values)
+	require.NoError(t, err)
+	documents := strings.Split(files[chart.Name+"/templates/tests/admission.yaml"], "\n---\n")
+	var pod corev1.Pod
+	require.NoError(t, yaml.UnmarshalStrict([]byte(documents[len(documents)-1]), &pod))
+
+	t.Run("opts out of a mesh as the operator's pods do", func(t *testing.T) {
+		assert.Subset(t, pod.Labels, map[string]string{"sidecar.istio.io/inject": "false", "team": "platform"})
+		assert.Subset(t, pod.Annotations, map[string]string{"linkerd.io/inject": "disabled", "helm.sh/hook": "test"})
+	})
+	t.Run("gets nothing that is meant for the operator's container", func(t *testing.T) {
+		assert.NotContains(t, pod.Labels, "azure.workload.identity/use")
+		assert.NotContains(t, pod.Annotations, "vault.hashicorp.com/agent-inject")
+		assert.NotContains(t, pod.Annotations, "container.apparmor.security.beta.kubernetes.io/manager")
 	})
 }
 

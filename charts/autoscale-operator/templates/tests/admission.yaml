@@ -62,12 +62,15 @@ metadata:
   labels:
     app.kubernetes.io/name: autoscale-operator-test
     app.kubernetes.io/instance: {{ .Release.Name }}
-    {{- with .Values.commonLabels }}
+    {{- with mergeOverwrite (dict) (.Values.commonLabels | default dict) (include "autoscale-operator.optOuts" .Values.podLabels | fromJson) }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
   annotations:
     helm.sh/hook: test
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+    {{- with include "autoscale-operator.optOuts" .Values.podAnnotations | fromJson }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
 spec:
   serviceAccountName: {{ $name }}-test
   {{- with .Values.imagePullSecrets }}

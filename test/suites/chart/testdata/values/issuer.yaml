@@ -4,5 +4,7 @@ certificates:
     group: cert-manager.io
     kind: ClusterIssuer
     name: platform
+  commonName: webhook.platform.svc
+  privateKey: {algorithm: RSA, size: 4096}
   duration: 720h
   renewBefore: 240h
