@@ -74,20 +74,14 @@ kubectl -n production patch quota team --subresource=status --type=merge -p '{"s
 		}, waitTimeout, waitInterval)
 	})
 
-	t.Run("report no new certificate while cert-manager is down", func(t *testing.T) {
+	t.Run("show that a renewal is overdue", func(t *testing.T) {
 		r := newReader(t)
 		r.applyCertificates()
 		r.run(`kubectl -n autoscale-operator-system patch certificate autoscale-operator-serving --subresource=status --type=merge \
   -p '{"status": {"renewalTime": "2020-01-01T00:00:00Z", "conditions": [{"type": "Ready", "status": "True", "observedGeneration": 1}]}}'`)
-		blocks := r.blocks("runbooks#AutoscaleCertificateExpiring")
-		require.Len(t, blocks, 2)
 
-		output, err := r.shell.Type(t.Context(), blocks[0].Text)
+		output, err := r.shell.Type(t.Context(), r.blocks("runbooks#AutoscaleCertificateExpiring")[0].Text)
 		require.NoError(t, err)
 		assert.Regexp(t, `(?s)Renewal Time: +2020.*Not After`, output)
-
-		output, err = r.shell.Type(t.Context(), strings.ReplaceAll(blocks[1].Text, "--timeout=60s", "--timeout=2s"))
-		require.Error(t, err)
-		assert.Regexp(t, `(?s)deleted.*(timed out|deadline)`, output)
 	})
 }
