@@ -10,6 +10,25 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+func TestEndpointInUse(t *testing.T) {
+	const caution = `  - If the endpoint "main" is in use with other settings, do not change it[^\n]*: add another, and pass --endpoint\. `
+	for setting, want := range map[string]string{
+		"":                               "The chart value config.endpoints",
+		"customHeaders: X-Scope-OrgID=a": "has customHeaders",
+		"cortexOrgID: a":                 "has a cortexOrgID",
+		"namespace: a":                   "has a namespace",
+		"queryParameters: tenant=a":      "has queryParameters",
+		"authModes: basic":               "has credentials",
+	} {
+		t.Run("is protected first by the note with "+want, func(t *testing.T) {
+			_, report, code := run(t, keda(prometheusTrigger("", "sum(jobs)", "ignoreNullValues: 'false', "+setting)))
+			require.Zero(t, code, report)
+			assert.Regexp(t, caution+".*"+want, report)
+			assertReview(t, report)
+		})
+	}
+}
+
 func TestSharedEndpoint(t *testing.T) {
 	const otherServer, otherLogin = "another server or tenant", "other credentials"
 	with := func(settings string) string {
