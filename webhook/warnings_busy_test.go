@@ -80,14 +80,15 @@ func TestBusyUnitWarnings(t *testing.T) {
 func TestAboveMaxWarning(t *testing.T) {
 	const plain = `spec.maxReplicas: Deployment "web" has 5 replicas and will be scaled down to 2 by the usual steps, while all metrics are valid`
 	const command = "kubectl autoscaler pause web --replicas 2 --for 2m -n ns"
+	const caution = "this only after the deploy, and only if running jobs may be lost: "
 	const withoutWait = plain + "; if it needs them, raise the maximum; to skip the steps, run this after the deploy: "
 	lowered := func() *builders.AutoScaler { return builders.MakeAutoScaler("ns", "web").Bounds(1, 2) }
 	for name, tc := range map[string]struct {
 		autoScaler *builders.AutoScaler
 		want       string
 	}{
-		"names the default wait":          {lowered().BusyByJobs(), plain + ", but busy pods can delay that by up to 7200 s (maxBusyWaitSeconds); to do it now, run "},
-		"names the wait that is set":      {lowered().BusyByJobs().MaxBusyWait(60), plain + ", but busy pods can delay that by up to 60 s (maxBusyWaitSeconds); to do it now, run "},
+		"names the default wait":          {lowered().BusyByJobs(), plain + ", but busy pods can delay that by up to 7200 s (maxBusyWaitSeconds); to do it now, run " + caution},
+		"names the wait that is set":      {lowered().BusyByJobs().MaxBusyWait(60), plain + ", but busy pods can delay that by up to 60 s (maxBusyWaitSeconds); to do it now, run " + caution},
 		"has no wait if that is 0":        {lowered().BusyByJobs().MaxBusyWait(0), withoutWait},
 		"has no wait without a threshold": {lowered(), withoutWait},
 	} {

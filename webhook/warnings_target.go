@@ -145,7 +145,9 @@ func aboveMaxWarning(a *v1alpha1.AutoScaler, w *workload.Workload, maxReplicas i
 	}
 	wait := ptr.Deref(a.Spec.MaxBusyWaitSeconds, v1alpha1.DefaultMaxBusyWaitSeconds)
 	if a.SparesBusyPods() && wait > 0 {
-		return fmt.Sprintf(warnAboveMaxWhileBusy, w.Key().Describe(), w.Replicas, maxReplicas, wait, spec.ScaleNowCommand(a, maxReplicas))
+		// Released plugins recognize this warning by its format, so the caution is part of an argument.
+		command := "this only after the deploy, and only if running jobs may be lost: " + spec.ScaleNowCommand(a, maxReplicas)
+		return fmt.Sprintf(warnAboveMaxWhileBusy, w.Key().Describe(), w.Replicas, maxReplicas, wait, command)
 	}
 	return fmt.Sprintf(warnAboveMax+raiseOrScale, w.Key().Describe(), w.Replicas, maxReplicas, spec.ScaleNowCommand(a, maxReplicas))
 }

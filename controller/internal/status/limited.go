@@ -19,10 +19,13 @@ func (o *Outcome) scalingLimited() metav1.Condition {
 	if o.Trace == nil || !o.InCharge() || o.Decision.Replicas <= o.Policy.MaxReplicas {
 		return c
 	}
-	if o.Metrics.Rollout != nil || o.Decision.Rule == scaling.RuleRolloutInProgress {
+	switch command := spec.ScaleNowCommand(o.AutoScaler, o.Policy.MaxReplicas); {
+	case o.Metrics.Rollout != nil || o.Decision.Rule == scaling.RuleRolloutInProgress:
 		c.Message += "; during the rollout, going down to maxReplicas at once could leave no Ready pod"
-	} else {
-		c.Message += "; to go down to maxReplicas now, run " + spec.ScaleNowCommand(o.AutoScaler, o.Policy.MaxReplicas)
+	case o.AutoScaler.SparesBusyPods():
+		c.Message += "; to go down to maxReplicas now, if running jobs may be lost, run " + command
+	default:
+		c.Message += "; to go down to maxReplicas now, run " + command
 	}
 	return c
 }
