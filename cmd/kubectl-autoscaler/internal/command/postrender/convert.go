@@ -68,7 +68,9 @@ func (r *renderer) convert(ctx context.Context, from *manifest.Document) (*outco
 	if err := applyPatches(ctx, d, r.patches.find(source.GetNamespace(), source.GetName(), "")); err != nil {
 		return nil, err
 	}
-	return r.decide(d), nil
+	o := r.decide(d)
+	o.notes = hookNotes(source, neighbors)
+	return o, nil
 }
 
 // decide returns the outcome for a draft that could replace its source.
