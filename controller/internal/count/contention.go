@@ -21,6 +21,8 @@ const (
 	contentionResetAfter = v1alpha1.DefaultPollIntervalSeconds * time.Second
 	// backOff is the wait for a writer that returns sooner than that. An HPA waits as long.
 	backOff = 15 * time.Second
+	// maxRetryAhead is more than any wait of ours, so a later retry time comes from a clock that was ahead.
+	maxRetryAhead = 2 * backOff
 	// contentionRetention is how long the status shows a foreign change after it was undone.
 	contentionRetention = 15 * time.Minute
 	// maxManager bounds the names in a status; see v1alpha1.Contention.
@@ -36,7 +38,7 @@ type change struct {
 
 // nextContention returns the contention after an evaluation, nil where there is none any more.
 func nextContention(was *v1alpha1.Contention, c *change) *v1alpha1.Contention {
-	if was != nil && c.now.Sub(was.RetryTime.Time) >= contentionRetention {
+	if was != nil && (c.now.Sub(was.RetryTime.Time) >= contentionRetention || was.RetryTime.Sub(c.now) > maxRetryAhead) {
 		was = nil
 	}
 	if c.from == c.to {

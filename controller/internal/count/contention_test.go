@@ -60,6 +60,21 @@ func TestAContentionIsRememberedForAWhile(t *testing.T) {
 	assert.Nil(t, nextContention(contentionOf(2, noon.Add(-15*time.Minute)), calm))
 }
 
+func TestRetryTimeInTheFuture(t *testing.T) {
+	calm := scaledDown()
+	calm.to = calm.from
+	t.Run("is kept if a leader's clock was slightly ahead", func(t *testing.T) {
+		was := contentionOf(4, noon.Add(backOff+5*time.Second))
+		assert.Same(t, was, nextContention(was, calm))
+	})
+	t.Run("is dropped if it was an hour ahead", func(t *testing.T) {
+		assert.Nil(t, nextContention(contentionOf(4, noon.Add(time.Hour)), calm))
+	})
+	t.Run("does not delay the undoing of the next change", func(t *testing.T) {
+		assert.Equal(t, nextContention(nil, scaledDown()), nextContention(contentionOf(4, noon.Add(time.Hour)), scaledDown()))
+	})
+}
+
 // Git sets 3 every ten minutes, and 20 are needed.
 func TestContentionNeverKeepsTheCountBelowTheDemandForLong(t *testing.T) {
 	for name, tc := range map[string]struct {
