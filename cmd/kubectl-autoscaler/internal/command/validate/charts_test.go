@@ -155,6 +155,24 @@ func TestRenderCharts(t *testing.T) {
 		"needs a workload in a test's file":     {tree{appTemplate: joined(counted, testPod+unset)}, skipped + fails},
 		"respects notes that reject the values": {tree{notesTemplate: `{{ fail "no" }}`, "web/templates/tests/a.yaml": unset}, skipped + fails},
 		"includes a subchart":                   {tree{hpaTemplate: "", "web/charts/a/Chart.yaml": chartNamed("a"), "web/charts/a/templates/hpa.yaml": webHPA}, countFault + "1/1"},
+		"applies the top chart's .helmignore to its subcharts": {
+			tree{
+				"web/.helmignore": "*.bak\ncharts/a/charts/b/templates/old.yaml", "web/charts/a/Chart.yaml": chartNamed("a"), "web/charts/a/templates/a.bak": "{{",
+				"web/charts/a/charts/b/Chart.yaml": chartNamed("b"), "web/charts/a/charts/b/templates/old.yaml": "{{",
+			},
+			countFault + "1/1",
+		},
+		"does not apply the .helmignore of a subchart": {
+			tree{hpaTemplate: "", "web/charts/a/Chart.yaml": chartNamed("a"), "web/charts/a/.helmignore": "*.bak", "web/charts/a/templates/hpa.bak": webHPA},
+			countFault + "1/1",
+		},
+		"applies only its own .helmignore to a dependency that Helm would package": {
+			tree{
+				hpaTemplate: "", "web/.helmignore": "*.yml", "web/Chart.yaml": chartNamed("web", "{name: a, version: 1.0.0, repository: 'file://../a'}"),
+				"a/Chart.yaml": chartNamed("a"), "a/.helmignore": "*.bak", "a/templates/a.bak": "{{", "a/templates/hpa.yml": webHPA,
+			},
+			countFault + "1/1",
+		},
 		"downloads nothing": {
 			tree{"web/Chart.yaml": chartNamed("web", "{name: db, repository: '"+server.URL+"'}"), "web/values.schema.json": `{"$ref": "` + server.URL + `"}`},
 			countFault + "1/1, chart-lacks-dependency web/Chart.yaml",

@@ -66,10 +66,8 @@ func (d *disk) enter(dir string, visit func(name string) error) error {
 // maxDepth ends a cycle of dependencies.
 const maxDepth = 10
 
+// loadChart loads a chart as Helm does when it installs or packages the folder.
 func (d *disk) loadChart(dir string, depth int) (*helmchart.Chart, error) {
-	if depth > maxDepth {
-		return nil, fmt.Errorf("%s depends on itself", dir)
-	}
 	text, err := d.read(filepath.Join(dir, ignore.HelmIgnore))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
@@ -79,8 +77,14 @@ func (d *disk) loadChart(dir string, depth int) (*helmchart.Chart, error) {
 		return nil, fmt.Errorf("%s: %w", ignore.HelmIgnore, err)
 	}
 	rules.AddDefaults()
-	w := &walk{disk: d, dir: dir, rules: rules}
-	if err := d.enter(dir, w.add); err != nil {
+	return (&walk{disk: d, dir: dir, rules: rules}).load(depth)
+}
+
+func (w *walk) load(depth int) (*helmchart.Chart, error) {
+	if depth > maxDepth {
+		return nil, fmt.Errorf("%s depends on itself", w.dir)
+	}
+	if err := w.enter(w.dir, w.add); err != nil {
 		return nil, err
 	}
 	c, err := loader.LoadFiles(w.files)
@@ -88,14 +92,19 @@ func (d *disk) loadChart(dir string, depth int) (*helmchart.Chart, error) {
 		return nil, err
 	}
 	for _, t := range c.Templates {
-		d.paths[t] = filepath.Join(dir, t.Name)
+		w.paths[t] = filepath.Join(w.dir, t.Name)
 	}
 	for _, name := range w.subcharts {
-		if err := d.addDependency(c, name, depth); err != nil {
+		if err := w.addDependency(c, name, depth, w.loadSubchart); err != nil {
 			return nil, err
 		}
 	}
-	return c, d.addLocalDependencies(c, dir, depth)
+	return c, w.addLocalDependencies(c, w.dir, depth)
+}
+
+// loadSubchart loads a folder in charts/. Helm applies the top chart's .helmignore to it, and does not read its own.
+func (w *walk) loadSubchart(dir string, depth int) (*helmchart.Chart, error) {
+	return (&walk{disk: w.disk, dir: dir, rules: w.rules, below: path.Join(w.below, "charts", filepath.Base(dir))}).load(depth)
 }
 
 // addLocalDependencies does what helm dependency build does for a repository of file://.
@@ -111,7 +120,7 @@ func (d *disk) addLocalDependencies(c *helmchart.Chart, dir string, depth int) e
 		if _, err := d.roots.Resolve(folder); err != nil || hasDependency(c, wanted.Name) {
 			continue
 		}
-		if err := d.addDependency(c, folder, depth); err != nil {
+		if err := d.addDependency(c, folder, depth, d.loadChart); err != nil {
 			return err
 		}
 	}
@@ -124,12 +133,12 @@ func hasDependency(c *helmchart.Chart, name string) bool {
 
 func isArchive(name string) bool { return filepath.Ext(name) == ".tgz" }
 
-func (d *disk) addDependency(parent *helmchart.Chart, name string, depth int) (err error) {
+func (d *disk) addDependency(parent *helmchart.Chart, name string, depth int, loadFolder func(dir string, depth int) (*helmchart.Chart, error)) (err error) {
 	var c *helmchart.Chart
 	if isArchive(name) {
 		c, err = d.loadArchive(name)
 	} else {
-		c, err = d.loadChart(name, depth+1)
+		c, err = loadFolder(name, depth+1)
 	}
 	if err == nil {
 		parent.AddDependency(c)
@@ -166,8 +175,10 @@ func withDependencies(c *helmchart.Chart) []*helmchart.Chart {
 // walk collects the files of one chart.
 type walk struct {
 	*disk
-	dir       string
+	dir string
+	// rules are those of the top chart, and below is the path from there to dir, with slashes.
 	rules     *ignore.Rules
+	below     string
 	files     []*archive.BufferedFile
 	subcharts []string
 }
@@ -179,7 +190,7 @@ func (w *walk) add(inside string) error {
 	switch {
 	case err != nil:
 		return err
-	case inside == ".git" || w.rules.Ignore(inside, info):
+	case inside == ".git" || w.rules.Ignore(path.Join(w.below, inside), info):
 		return nil
 	case path.Dir(inside) == "charts":
 		if strings.IndexAny(path.Base(inside), "_.") != 0 && (info.IsDir() || isArchive(name)) {
