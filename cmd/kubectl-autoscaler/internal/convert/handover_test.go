@@ -395,3 +395,20 @@ func TestTheExamplesOfTheDocsAreTranslated(t *testing.T) {
 		assert.NotEmpty(t, a.Spec.Metrics)
 	}
 }
+
+func TestMisspelledKind(t *testing.T) {
+	for kind, misspelled := range map[string]string{
+		"HorizontalPodAutoScaler": strings.Replace(hpaHead, "Autoscaler", "AutoScaler", 1),
+		"Scaledobject":            strings.Replace(kedaHead, "ScaledObject", "Scaledobject", 1),
+	} {
+		t.Run("is named without failing the command for a "+kind, func(t *testing.T) {
+			_, report, code := run(t, hpaHead+"---"+misspelled)
+			assert.Zero(t, code)
+			assert.Regexp(t, `^warning: .*:10:1: .* has no kind "`+kind+`", so the object was skipped`, report)
+		})
+	}
+	t.Run("is not suspected of KEDA's other kinds", func(t *testing.T) {
+		_, report, _ := run(t, hpaHead+"---"+strings.Replace(kedaHead, "ScaledObject", "TriggerAuthentication", 1))
+		assert.NotContains(t, report, "warning")
+	})
+}

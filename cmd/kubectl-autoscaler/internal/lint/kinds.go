@@ -62,7 +62,7 @@ func (o Options) roleOf(apiVersion, kind string) role {
 	if _, isEnabled := o.Kinds.Find(gk); isEnabled || apiVersion != "" && slices.Contains(workloadKinds, kind) {
 		return roleWorkload
 	}
-	if kinds := builtInKinds[gk.Group]; kinds != nil && kind != "" && !slices.Contains(kinds, strings.TrimSuffix(kind, "List")) {
+	if isMisspelled(kind, builtInKinds[gk.Group]) {
 		return roleMisspelled
 	}
 	return roles[gk]
@@ -72,6 +72,34 @@ func (o Options) roleOf(apiVersion, kind string) role {
 var builtInKinds = map[string][]string{
 	appsGroup:     append([]string{daemonSetKind, "ControllerRevision"}, appsKinds...),
 	"autoscaling": {input.KindHPA, "Scale"},
+}
+
+// kedaKinds are all the kinds of a ScaledObject's group.
+var kedaKinds = []string{input.KindScaledObject, "ScaledJob", "TriggerAuthentication", "ClusterTriggerAuthentication"}
+
+// isMisspelled takes the kinds of the object's group, or nil if they are unknown.
+func isMisspelled(kind string, kinds []string) bool {
+	return kinds != nil && kind != "" && !slices.Contains(kinds, strings.TrimSuffix(kind, "List"))
+}
+
+// MisspelledKinds has a message for each object that a search for autoscalers and their workloads misses because of its kind.
+func MisspelledKinds(documents []*manifest.Document) []string {
+	var messages []string
+	for _, d := range documents {
+		kind := d.Object.GroupVersionKind()
+		kinds := builtInKinds[kind.Group]
+		if kind.Group == input.KindNamed(input.KindScaledObject).GroupKind().Group {
+			kinds = kedaKinds
+		}
+		if !isMisspelled(kind.Kind, kinds) {
+			continue
+		}
+		message := fmt.Sprintf("%s: %s has no kind %q, so the object was skipped; its kinds are %s", d.Position, kind.GroupVersion(), kind.Kind, human.List(kinds, " and "))
+		if !slices.Contains(messages, message) { // overlays repeat their base
+			messages = append(messages, message)
+		}
+	}
+	return messages
 }
 
 // CheckKind returns a finding without a check if a misspelled kind hides an object from the checks.

@@ -87,6 +87,7 @@ func (o *options) run(ctx context.Context, args []string) error {
 		return err
 	}
 	o.warnOfOtherNamespaces(in.Objects)
+	o.streams.Warn(lint.MisspelledKinds(in.Documents)...)
 	r := result{unrendered: in.Notes, generated: in.DropGeneratedHPAs()}
 	workingDir, _ := os.Getwd() // without it, paths stay relative
 	settings := convert.Settings{Endpoint: o.endpoint, UseProfiles: o.metrics == metricsProfiles}

@@ -23,6 +23,7 @@ import (
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history/series"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/cluster"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/lint"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
 	"example.com/platform/autoscale-operator/internal/tune"
 )
@@ -135,6 +136,7 @@ func (o *options) run(ctx context.Context, args []string) error {
 		return err
 	}
 	o.streams.Warn(found.Notes...)
+	o.streams.Warn(lint.MisspelledKinds(found.Documents)...)
 	found.DropGeneratedHPAs()
 	if err := o.checkSingleFlags(found); err != nil {
 		return err

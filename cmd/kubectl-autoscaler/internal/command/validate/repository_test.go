@@ -259,6 +259,15 @@ func TestKustomize(t *testing.T) {
 			tree{"prod/kustomization.yaml": "resources: [../bsae]\n"},
 			outcome{0, []string{"prod/kustomization.yaml:0: note: : this kustomization was skipped: it refers to ../bsae, which does not exist"}},
 		},
+		"notes an empty kustomization": {
+			tree{"db/kustomization.yaml": "", "db/db.yaml": webDeployment}, outcome{0, []string{"db/kustomization.yaml:0: note: : this kustomization was skipped: kustomization.yaml is empty"}},
+		},
+		"notes one that has only a misspelled key": {
+			tree{"db/kustomization.yaml": "resource: [db.yaml]\n", "db/db.yaml": webDeployment}, outcome{0, []string{`unknown field "resource"`}},
+		},
+		"notes one whose misspelled key leaves it without resources": {
+			tree{"db/kustomization.yaml": "namespace: db\nresource: [db.yaml]\n", "db/db.yaml": webDeployment}, outcome{0, []string{`unknown field "resource"`}},
+		},
 		"notes a base that is a folder without a kustomization": {
 			tree{"prod/kustomization.yaml": "resources: [../db]\n", "db/db.yaml": webDeployment}, outcome{0, []string{"skipped: it refers to the folder ../db"}},
 		},

@@ -97,8 +97,9 @@ func (l *loader) load(dir string) *kustomization {
 		return k
 	}
 	k.isComponent = spec.Kind == types.ComponentKind
-	if err := spec.CheckEmpty(); err != nil {
-		k.fail(err)
+	// If an invalid kustomization lists nothing, its references cannot show whether it concerns us.
+	if err := cmp.Or(k.err, spec.CheckEmpty()); err != nil && len(spec.Resources)+len(spec.Components) == 0 {
+		k.failToRead(err)
 	}
 	//nolint:staticcheck // these run after the namespace is set, and may change it
 	if len(spec.Transformers)+len(spec.Replacements)+len(spec.PatchesJson6902) == 0 {
