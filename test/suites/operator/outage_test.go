@@ -208,6 +208,35 @@ func TestReportedProtection(t *testing.T) {
 	assert.Empty(t, pause("--replicas=12"))
 	resume()
 
+	t.Log("while another policy denies ScaleGuards")
+	o.run(`kubectl apply -f - <<EOF
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: {name: no-guards}
+spec:
+  matchConstraints: {resourceRules: [{apiGroups: [autoscale.example.com], apiVersions: ["*"], resources: [scaleguards], operations: [CREATE]}]}
+  validations: [{expression: "false"}]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata: {name: no-guards}
+spec: {policyName: no-guards, validationActions: [Deny]}
+EOF`)
+	require.EventuallyWithT(t, func(c *assert.CollectT) {
+		probe := &v1alpha1.ScaleGuard{Spec: v1alpha1.ScaleGuardSpec{Held: "/"}}
+		probe.Namespace, probe.Name = o.namespace, "probe"
+		assert.ErrorContains(c, o.Client.Create(t.Context(), probe, client.DryRunAll), "no-guards")
+	}, waitTimeout, waitInterval)
+	o.run("kubectl -n " + o.namespace + " delete scaleguards --all")
+	assert.Contains(t, o.plugin(o.admin, "audit").out, "no ScaleGuard lists the workload yet")
+	for _, command := range [][]string{{"audit", "--output=json"}, {"explain", service, "--output=json"}} {
+		result := o.plugin(o.admin, command...)
+		assert.Zero(t, result.code)
+		assert.Regexp(t, `(?s)"guard": "Closed".*"scale": "Allowed",\s+"deploy": "Allowed"`, result.out)
+	}
+	o.run("kubectl delete validatingadmissionpolicybinding no-guards")
+	eventually(o.cluster, true, func() bool { return strings.Contains(explain(o.admin), "kubectl scale is rejected") }, "the ScaleGuard is back")
+
 	t.Log("as installed for an older cluster")
 	remove("mutatingadmissionpolicies,mutatingadmissionpolicybindings")
 	o.run("kubectl annotate validatingwebhookconfiguration autoscale-operator autoscale.example.com/preserve-unavailable=true")

@@ -43,6 +43,7 @@ type collector struct {
 	// live has the objects for the checks.
 	live     lint.Cluster
 	kept     keptCounts
+	guards   guardEntries
 	coverage Coverage
 	// forbidden are the resources of the registered kinds that the user may not list.
 	forbidden []string
@@ -67,10 +68,6 @@ type targetID struct {
 // partial is set and the entries are incomplete.
 func (c *collector) collect(ctx context.Context, namespace string, selector labels.Selector) (r report, partial, err error) {
 	c.namespace, c.selector, c.live.Unlisted = namespace, selector, sets.New[schema.GroupKind]()
-	// A cluster that cannot be reached fails here, and not once for each kind.
-	if _, err := c.client.RESTMapper().RESTMapping(workload.Deployment.GroupKind()); err != nil {
-		return report{}, nil, fmt.Errorf("list Deployments: %w", err)
-	}
 	// The autoscalers come first, so that the workload of one that is just being deployed is not missed.
 	known, bindingsUnknown, ownersErr := c.gatherFacts(ctx, namespace)
 	found, err := c.listKind(ctx, workload.Deployment, nil)
@@ -106,7 +103,7 @@ func (c *collector) entries(ctx context.Context, known map[targetID]facts, mayLa
 			continue
 		}
 		f.hpaCount = c.hpaCount(ctx, &f)
-		f.mayBeGuarded = f.binding != nil || f.bindingsUnknown || c.kept.mayList(f.target)
+		f.mayBeGuarded = f.binding != nil || f.bindingsUnknown || (f.hpaCount != "" && c.guards.mayKeep(f.target))
 		e := newEntry(&f)
 		if e.State == Unowned && mayLackOwners {
 			e.State = Unknown

@@ -108,8 +108,9 @@ func TestCollect(t *testing.T) {
 func TestSimilarNames(t *testing.T) {
 	t.Run("a ScaleGuard lists only the very workload", func(t *testing.T) {
 		for held, want := range map[string]bool{"/web@hpa:a/": true, "/my-web@hpa:a/": false, "/web-2@hpa:web/": false, "/StatefulSet.apps:web@hpa:a/": false} {
-			k := keptCounts{entries: map[string]string{"production": held}}
-			assert.Equal(t, want, k.mayList(aDeployment()), held)
+			c := collectorOf(t, fakeCluster(t, scaleGuard("production", "guard", held)).Build())
+			c.readGuards(t.Context())
+			assert.Equal(t, want, c.guards.mayKeep(aDeployment()), held)
 		}
 	})
 	t.Run("the HPA of another ScaledObject is a second owner", func(t *testing.T) {

@@ -6,12 +6,10 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input"
@@ -23,10 +21,9 @@ import (
 
 // keptCounts has what decides, along with the policies, whether the guard keeps an HPA's count.
 type keptCounts struct {
-	// entries has the text of each namespace's ScaleGuards, and labels the value of its label.
-	entries, labels map[string]string
-	// These say why one of the two could not be read.
-	noEntries, noLabels string
+	// labels has the value of each namespace's label, and noLabels says why those could not be read.
+	labels   map[string]string
+	noLabels string
 	// whyUnknown explains the effects that are unknown.
 	whyUnknown string
 	// unlabeled are the namespaces that lack only the label.
@@ -35,19 +32,16 @@ type keptCounts struct {
 
 func (c *collector) readKeptCounts(ctx context.Context) {
 	k := &c.kept
-	if k.entries != nil {
+	if k.labels != nil {
 		return
 	}
-	k.entries, k.labels = map[string]string{}, map[string]string{}
+	k.labels = map[string]string{}
 	c.readPolicies(ctx)
-	guards, err := kube.List(ctx, c.client, func() client.ObjectList { return &v1alpha1.ScaleGuardList{} }, (*v1alpha1.ScaleGuard).DeepCopy, client.InNamespace(c.namespace))
-	k.noEntries = whyUnread("ScaleGuards", err)
-	for _, g := range guards {
-		k.entries[g.Namespace] += g.Spec.Held
-	}
+	c.readGuards(ctx)
 	// A tenant may usually get its own Namespace, but not list them.
 	namespaces := []*corev1.Namespace{{}}
 	if c.namespace == "" || c.client.Get(ctx, client.ObjectKey{Name: c.namespace}, namespaces[0]) != nil {
+		var err error
 		namespaces, err = kube.List(ctx, c.client, func() client.ObjectList { return &corev1.NamespaceList{} }, (*corev1.Namespace).DeepCopy)
 		k.noLabels = whyUnread("Namespaces", err)
 	}
@@ -72,7 +66,7 @@ func (c *collector) hpaCount(ctx context.Context, f *facts) guard.Effect {
 	}
 	c.readKeptCounts(ctx)
 	t, k := f.target, &c.kept
-	if !k.mayList(t) {
+	if !c.guards.mayKeep(t) {
 		return guard.Allowed
 	}
 	if c.policiesErr != nil {
@@ -81,12 +75,7 @@ func (c *collector) hpaCount(ctx context.Context, f *facts) guard.Effect {
 	if !c.policies.KeepsHPACounts(t.namespace, t.resource) {
 		return guard.Allowed
 	}
-	return k.byLabel(t, k.noEntries)
-}
-
-// mayList is false if no ScaleGuard lists the workload as an HPA's.
-func (k *keptCounts) mayList(t *target) bool {
-	return k.noEntries != "" || strings.Contains(k.entries[t.namespace], "/"+string(t.key)+"@hpa:")
+	return k.byLabel(t, c.guards.whyUnread)
 }
 
 // byLabel decides for a workload that has all else, unless a doubt says why that is unknown.

@@ -19,6 +19,12 @@ func (c *collector) addProtection(ctx context.Context, e *Entry, t *target) {
 	e.Binding.Protection = c.policies.For(t.namespace, t.resource)
 	if e.Binding.Protection.IsAbsent() {
 		e.Why = append(e.Why, "no admission policy enforces the guard")
+		return
+	}
+	c.readGuards(ctx)
+	if !c.guards.mayHold(t) {
+		e.Binding.Protection = guard.Absent()
+		e.Why = append(e.Why, "no ScaleGuard lists the workload yet, so others can change its count")
 	}
 }
 
@@ -30,13 +36,16 @@ func (c *collector) readPolicies(ctx context.Context) {
 
 // writeProtection says what the closed guards let through. That is usually the same for all, so it is not in each row.
 func (c *collector) writeProtection(w io.Writer, entries []Entry) {
-	var closed, openToScale, openToDeploys int
+	var closed, unknown, openToScale, openToDeploys int
 	for i := range entries {
 		b := entries[i].Binding
 		if b == nil || b.Guard != v1alpha1.GuardClosed {
 			continue
 		}
 		closed++
+		if b.Protection.Scale == guard.Unknown {
+			unknown++
+		}
 		if b.Protection.Scale == guard.Allowed {
 			openToScale++
 		}
@@ -44,7 +53,7 @@ func (c *collector) writeProtection(w io.Writer, entries []Entry) {
 			openToDeploys++
 		}
 	}
-	if closed > 0 && c.policiesErr != nil {
+	if unknown > 0 && c.policiesErr != nil {
 		fmt.Fprintln(w, "note: it is unknown whether the API server enforces the closed guards, because", cli.Escape(c.policiesErr.Error()))
 	}
 	const note = "note: %s can change the count of %d of %d workloads with a closed guard\n"

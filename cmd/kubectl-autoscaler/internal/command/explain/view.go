@@ -241,6 +241,9 @@ func (g *gatherer) addBinding(ctx context.Context, v *View, a *v1alpha1.AutoScal
 			v.Binding.Indexed = true
 		}
 	}
+	if !v.Binding.Indexed {
+		v.Binding.Protection = guard.Absent()
+	}
 }
 
 // addProjection sets v.Next or v.NextUnknown. unreadable is why a profile is missing, if one is.

@@ -48,8 +48,11 @@ type Protection struct {
 	Deploy Effect `json:"deploy"`
 }
 
+// Absent returns the protection of a workload for which every change takes effect.
+func Absent() Protection { return Protection{Scale: Allowed, Deploy: Allowed} }
+
 // IsAbsent reports whether every change is known to take effect.
-func (p Protection) IsAbsent() bool { return p.Scale == Allowed && p.Deploy == Allowed }
+func (p Protection) IsAbsent() bool { return p == Absent() }
 
 // Describe returns the protection as a clause.
 func (p Protection) Describe() string {
@@ -137,7 +140,7 @@ func (p *Policies) For(namespace string, resource schema.GroupResource) Protecti
 	if p == nil {
 		return Protection{Scale: Unknown, Deploy: Unknown}
 	}
-	protection := Protection{Scale: Allowed, Deploy: Allowed}
+	protection := Absent()
 	if anyMatches(p.denying, namespace, resource.Group, resource.Resource+"/scale") {
 		protection.Scale = Denied
 	}
