@@ -193,7 +193,7 @@ func (v *AutoScalerValidator) respond(ctx context.Context, a *v1alpha1.AutoScale
 		return nil, taken.error
 	case err != nil:
 		log.FromContext(ctx).Error(err, "an AutoScaler could not be validated")
-		return nil, apierrors.NewInternalError(errors.New("the operator could not read other objects; try again, or see its log"))
+		return nil, apierrors.NewInternalError(errors.New("the operator could not read other objects or write the ScaleBinding; try again, or see its log"))
 	case len(r.errs) > 0:
 		return r.warnings, invalidError("AutoScaler", a.Name, r.errs)
 	}

@@ -35,6 +35,21 @@ func TestKubeconfig(t *testing.T) {
 	}
 }
 
+func TestLogin(t *testing.T) {
+	t.Setenv("KUBECONFIG", filepath.Join(t.TempDir(), "none"))
+	for _, status := range []int{http.StatusUnauthorized, http.StatusForbidden} {
+		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(status) }))
+		t.Cleanup(server.Close)
+		for _, command := range []string{"audit", "explain web", "pause web --for=1h", "resume web", "handover --all"} {
+			t.Run(fmt.Sprintf("%s suggests the token if discovery gets %d", command, status), func(t *testing.T) {
+				_, errs, code := run(t, "", append(strings.Fields(command), "--server="+server.URL)...)
+				assert.Equal(t, 2, code)
+				assert.Regexp(t, "^error: log in to the cluster at .* an empty or expired token\n$", errs)
+			})
+		}
+	}
+}
+
 func TestCompletion(t *testing.T) {
 	cluster := useCluster(t, "{apiVersion: v1, kind: Namespace, metadata: {name: default}}", "{apiVersion: v1, kind: Namespace, metadata: {name: production}}")
 	away := httptest.NewServer(nil)

@@ -136,17 +136,24 @@ func (k *kind) validate(ctx context.Context, u *unstructured.Unstructured) field
 	errs = append(errs, apiservervalidation.ValidateCustomResource(nil, u.Object, k.values)...)
 	errs = append(errs, objectmeta.Validate(ctx, nil, u.Object, k.structural, false)...)
 	errs = append(errs, listtype.ValidateListSetsAndMaps(nil, k.structural, u.Object)...)
+	sortErrors(errs)
 	if slices.ContainsFunc(errs, isOversized) {
 		return append(errs, field.InternalError(nil, errUnchecked))
 	}
 	// The rules come first, because they would report a removed field as missing.
 	ruleErrs := k.validateRules(ctx, u, errs)
+	sortErrors(ruleErrs)
 	for _, err := range errs {
 		if err.Type == field.ErrorTypeTypeInvalid {
 			removeField(u.Object, err.Field)
 		}
 	}
 	return append(errs, ruleErrs...)
+}
+
+// sortErrors gives the same order in each run. The validators walk maps.
+func sortErrors(errs field.ErrorList) {
+	slices.SortFunc(errs, func(a, b *field.Error) int { return strings.Compare(a.Error(), b.Error()) })
 }
 
 // isOversized reports an error after which the cost of the CEL rules has no bound.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/pflag"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -20,6 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding/workload"
 )
 
 // Flags are kubectl's connection and namespace flags.
@@ -84,13 +86,24 @@ func (f *Flags) RESTConfig() (*rest.Config, error) {
 	return config, nil
 }
 
-// Client returns an uncached client with the user's credentials.
+// Client returns an uncached client with the user's credentials. It runs discovery, so that a cluster that cannot be
+// queried fails once, and a missing login is not taken for a missing permission.
 func (f *Flags) Client() (client.WithWatch, error) {
 	config, err := f.RESTConfig()
 	if err != nil {
 		return nil, err
 	}
-	return NewClient(config)
+	c, err := NewClient(config)
+	if err != nil {
+		return nil, err
+	}
+	switch _, err := c.RESTMapper().RESTMapping(workload.Deployment.GroupKind()); {
+	case apierrors.IsUnauthorized(err), apierrors.IsForbidden(err): // even an account without a role may run discovery
+		return nil, fmt.Errorf("log in to the cluster at %s: %w; check the kubeconfig and its credentials for an empty or expired token", config.Host, err)
+	case err != nil && !meta.IsNoMatchError(err):
+		return nil, fmt.Errorf("reach the cluster at %s: %w", config.Host, err)
+	}
+	return c, nil
 }
 
 // FieldManager is the plugin's name in managedFields. It must not start with "kubectl", because Flux removes the fields
