@@ -47,8 +47,9 @@ func (r *Report) addCoverage(set *manifest.Set, compared, uncompared []*manifest
 	skipped := maps.Clone(set.Skipped)
 	for n := range r.Findings {
 		f := &r.Findings[n]
-		// A broken object next to an autoscaler may be its workload or its budget.
-		if f.Rule == RuleReadable && f.Position.Line > 0 && hasAutoscaler[filepath.Dir(f.Position.File)] && !isUnread[f.Position] {
+		// A broken object next to an autoscaler may be its workload or its budget, and a kustomization may be meant to list it.
+		mayConcernIt := f.Position.Line > 0 || manifest.IsKustomization(f.Position.File)
+		if f.Rule == RuleReadable && mayConcernIt && hasAutoscaler[filepath.Dir(f.Position.File)] && !isUnread[f.Position] {
 			f.IsSkip = false
 		}
 		if f.IsSkip {

@@ -106,6 +106,12 @@ func TestCoverage(t *testing.T) {
 			assert.Equal(t, want, coverageOf(report), argument)
 		}
 	})
+	for text, cause := range map[string]string{"": "is empty", "resource: [all.yaml]": `unknown field "resource"`, "resources: [al.yaml]": "does not exist"} {
+		t.Run("shows a kustomization next to an autoscaler with the note "+cause, func(t *testing.T) {
+			enter(t, oneFile(webHPA, uncounted), tree{"kustomization.yaml": text})
+			assert.Regexp(t, "^kustomization.yaml: note: this kustomization was skipped: .*"+cause, linesOf(t, ".")[0])
+		})
+	}
 	t.Run("shows a broken object next to an autoscaler", func(t *testing.T) {
 		enter(t, oneFile(webHPA, uncounted, budgetWith("x: [")))
 		assert.Contains(t, linesOf(t, ".")[0], "this was skipped: invalid YAML")
