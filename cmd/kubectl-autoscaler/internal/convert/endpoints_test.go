@@ -11,7 +11,7 @@ import (
 )
 
 func TestEndpointInUse(t *testing.T) {
-	const caution = `  - If the endpoint "main" is in use with other settings, do not change it[^\n]*: add another, and pass --endpoint\. `
+	const caution = `  - Do not change an endpoint that is in use: if "main" is in use with other settings, add another and pass --endpoint\. `
 	for setting, want := range map[string]string{
 		"":                               "The chart value config.endpoints",
 		"customHeaders: X-Scope-OrgID=a": "has customHeaders",

@@ -48,8 +48,9 @@ func (d *Draft) timeoutSeconds(t *trigger) int32 {
 	return int32(min(math.Ceil(timeout.Seconds()), maxSeconds))
 }
 
-// keepEndpoint begins each note that asks for a setting of an endpoint. The command cannot see who else uses it.
-const keepEndpoint = "If the endpoint %[1]q is in use with other settings, do not change it, or its AutoScalers can read the wrong load: add another, and pass --endpoint. "
+// keepEndpoint begins each note that asks for a setting of an endpoint. The command cannot see who else uses it,
+// and their AutoScalers would read the wrong load.
+const keepEndpoint = "Do not change an endpoint that is in use: if %[1]q is in use with other settings, add another and pass --endpoint. "
 
 // endpointFor returns the name of the trigger's endpoint, and notes how to configure it. Triggers that query
 // different servers or tenants get different endpoints.
@@ -67,10 +68,10 @@ func (d *Draft) endpointFor(t *trigger) string {
 	d.connections = append(d.connections, connection{
 		trigger: t.id, endpoint: endpoint, tenant: newTenant(address, namespace, parameters, headers, orgID), login: d.loginOf(t),
 	})
-	d.note(Prerequisite, keepEndpoint+"The chart value config.endpoints needs an endpoint %[1]q for the serverAddress %[2]s. If it has another name, pass --endpoint.", endpoint, redactAddress(address))
+	d.note(Prerequisite, keepEndpoint+"The chart value config.endpoints needs the draft's endpoint, for the serverAddress %[2]s. If yours has another name, pass that.", endpoint, redactAddress(address))
 	configure := func(isSet bool, what, where string) {
 		if isSet {
-			d.note(Prerequisite, keepEndpoint+"Trigger %[2]s has %[3]s. Set %[4]s in the new endpoint.", endpoint, t.id, what, where)
+			d.note(Prerequisite, keepEndpoint+"Trigger %[2]s has %[3]s. Set %[4]s in the draft's endpoint.", endpoint, t.id, what, where)
 		}
 	}
 	configure(namespace != "", "a namespace", "params: {namespace: ["+namespace+"]}")

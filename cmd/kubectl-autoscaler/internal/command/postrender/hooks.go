@@ -19,7 +19,7 @@ const (
 func hookNotes(source input.Object, neighbors []*unstructured.Unstructured) []string {
 	var notes []string
 	if hook := source.GetAnnotations()[hookAnnotation]; hook != "" {
-		notes = append(notes, fmt.Sprintf("%s is a Helm hook (%s), so an upgrade does not delete it, and it stays in charge. Follow %s.", source.Reference(), hook, hooksPage))
+		notes = append(notes, fmt.Sprintf("%s is a Helm hook (%s), so it stays in charge: Helm 3 does not replace it, and Helm 4 does not delete it. Follow %s.", source.Reference(), hook, hooksPage))
 	}
 	for _, u := range neighbors {
 		isWorkload := u.GetName() == source.WorkloadName() && strings.EqualFold(u.GetKind(), source.WorkloadKind())
