@@ -386,15 +386,12 @@ func TestNameReference(t *testing.T) {
 }
 
 func TestSchemaErrors(t *testing.T) {
-	t.Run("come in the same order in each run", func(t *testing.T) {
+	t.Run("are sorted by their fields", func(t *testing.T) {
 		// The errors of a rendered chart have no lines to sort them by.
 		const invalid = "{apiVersion: autoscale.example.com/v1alpha1, kind: AutoScaler, metadata: {name: web}, spec: {targetRef: {name: web}, " +
 			"minReplicas: -1, maxReplicas: 0, pollIntervalSeconds: 1, claimPolicy: Never, podWarmupSeconds: -1}}"
 		enter(t, tree{"Chart.yaml": chartNamed("web"), "templates/web.yaml": "# {{ 1 }}\n" + invalid + "\n---\n" + webHPA})
-		first := linesOf(t, ".", "--render-charts")
-		require.GreaterOrEqual(t, strings.Count(strings.Join(first, "\n"), "error: AutoScaler"), 5, first)
-		for range 3 {
-			assert.Equal(t, first, linesOf(t, ".", "--render-charts"))
-		}
+		assert.Regexp(t, `(?s)spec.claimPolicy:.*spec.maxReplicas:.*spec.minReplicas:.*spec.podWarmupSeconds:.*spec.pollIntervalSeconds:`,
+			strings.Join(linesOf(t, ".", "--render-charts"), "\n"))
 	})
 }
