@@ -201,8 +201,8 @@ certificates:
   caRenewBefore: 8760h
   # In mode cert-manager, the lifetime of the serving certificate.
   duration: 2160h
-  # In mode cert-manager, how long before it expires the serving certificate is renewed. With issuerRef,
-  # a third of duration, as by default, means a third of the lifetime that the issuer grants.
+  # In mode cert-manager, how long before it expires the serving certificate is renewed. If you set issuerRef and
+  # this is a third of duration, as by default, the certificate is renewed after two thirds of its actual lifetime.
   renewBefore: 720h
 
 crds:
@@ -308,10 +308,10 @@ topologySpreadConstraints:
     whenUnsatisfiable: ScheduleAnyway
 # Priority class of the pods. If it is empty, the cluster's default applies.
 priorityClassName: ""
-# Additional annotations of the pods. Those whose value is "false" or "disabled", such as a service
-# mesh's opt-out, also go on the pod of helm test.
+# Additional annotations of the pods. Those whose value is "false", "disabled" or "none", such as a
+# service mesh's opt-out, also go on the pod of helm test.
 podAnnotations: {}
-# Additional labels of the pods. Those whose value is "false" or "disabled" also go on the pod of helm test.
+# Additional labels of the pods. Those whose value is "false", "disabled" or "none" also go on the pod of helm test.
 podLabels: {}
 # Annotations of the Deployment.
 deploymentAnnotations: {}

@@ -44,7 +44,7 @@ they can ask for a sidecar, with which it never ends, or name a container that i
 {{- define "autoscale-operator.optOuts" -}}
 {{- $optOuts := dict }}
 {{- range $key, $value := . }}
-{{- if has $value (list "false" "disabled") }}{{ $_ := set $optOuts $key $value }}{{ end }}
+{{- if has $value (list "false" "disabled" "none") }}{{ $_ := set $optOuts $key $value }}{{ end }}
 {{- end }}
 {{- toJson $optOuts }}
 {{- end -}}
@@ -151,7 +151,7 @@ of the cluster or, without one, a new one. It is kept in .Values, for all webhoo
 {{- /* Annotations of both webhook configurations: which namespaces this release is for,
 which other installs look at, and which Certificate cert-manager takes the CA from. */ -}}
 {{- define "autoscale-operator.webhookAnnotations" -}}
-autoscale.example.com/watch-namespaces: {{ join "," (sortAlpha .Values.watchNamespaces) | default "*" | quote }}
+autoscale.example.com/watch-namespaces: {{ .Values.watchNamespaces | default (list "*") | sortAlpha | join "," | quote }}
 {{- if eq .Values.certificates.mode "cert-manager" }}
 cert-manager.io/inject-ca-from: {{ .Release.Namespace }}/{{ include "autoscale-operator.fullname" . }}-serving
 {{- end }}

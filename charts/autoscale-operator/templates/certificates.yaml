@@ -6,7 +6,7 @@ still has the default capabilities, which name no kinds. A parent chart may brin
 {{- fail "certificates.mode is cert-manager, but the cluster does not have cert-manager. Install it first, or set certificates.mode to generated or provided (docs/reference/configuration.md#certificates)" }}
 {{- end }}
 {{- $name := include "autoscale-operator.fullname" . }}
-{{- $own := not .Values.certificates.issuerRef.name }}
+{{- $own := not (.Values.certificates.issuerRef).name }}
 {{- if $own }}
 # A CA of long life, whose key stays when it is renewed: what it has issued stays valid,
 # and so does the bundle that the API server holds.

@@ -156,7 +156,7 @@ metadata:
 rules:
   {{- include "autoscale-operator.namespacedRules" . | nindent 2 }}
 {{- end }}
-{{- range sortAlpha .Values.watchNamespaces }}
+{{- range .Values.watchNamespaces | default list | sortAlpha }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -101,7 +101,10 @@ func structural(node any, definitions document) any {
 		for key, value := range node {
 			result[key] = structural(value, definitions)
 		}
-		if list, ok := result["type"].([]any); ok {
+		if list, ok := result["type"].([]any); ok && len(list) == 2 && list[1] == "null" {
+			result["type"] = list[0]
+			result["nullable"] = true
+		} else if ok {
 			result["type"] = fmt.Sprint(list)
 		}
 		// The generator wraps a reference in allOf to give it a description.

@@ -3,7 +3,7 @@ refused, by the webhook. Its account may create AutoScalers, and nothing else. T
 test that failed stays until the next one: with hook-failed, Helm 3 would delete it before
 helm test --logs has read its log. */ -}}
 {{- $name := include "autoscale-operator.fullname" . }}
-{{- $namespace := first (append (sortAlpha .Values.watchNamespaces) .Release.Namespace) }}
+{{- $namespace := .Values.watchNamespaces | default (list .Release.Namespace) | sortAlpha | first }}
 apiVersion: v1
 kind: ServiceAccount
 metadata:
