@@ -52,6 +52,23 @@ func (h *harness) requireContended(a *v1alpha1.AutoScaler) *v1alpha1.Contention 
 	return a.Status.Contention
 }
 
+func TestClockOfFormerLeader(t *testing.T) {
+	t.Run("does not delay a scale-up if it was an hour ahead during a foreign write", func(t *testing.T) {
+		h := scaledTo8(t)
+		h.advance(time.Hour)
+		h.scaleByHand(3)
+		h.requireContended(h.next())
+		h.advance(-time.Hour)
+		h.restart()
+
+		h.metrics.Value(1000)
+		a := h.poll()
+
+		assert.EqualValues(t, 10, h.replicas())
+		assert.Nil(t, a.Status.Contention)
+	})
+}
+
 func TestADeploymentScaledByHandIsRestoredAtOnceAndTheWriterNamed(t *testing.T) {
 	h := scaledTo8(t)
 	h.scaleByHand(3)
