@@ -19,7 +19,7 @@ import (
 const (
 	inSystem           = "kubectl -n autoscale-operator-system "
 	servingCertificate = "certificate/autoscale-operator-serving"
-	servingSecret      = "secret/autoscale-operator-serving-cert" //nolint:gosec // It is only the name.
+	servingSecret      = "secret/autoscale-operator-serving-cert"
 )
 
 // renewal follows the runbook of AutoscaleCertificateExpiring, with cert-manager's controllers and its CA issuer.

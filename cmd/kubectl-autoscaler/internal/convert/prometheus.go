@@ -68,7 +68,7 @@ func (d *Draft) endpointFor(t *trigger) string {
 	d.connections = append(d.connections, connection{
 		trigger: t.id, endpoint: endpoint, tenant: newTenant(address, namespace, parameters, headers, orgID), login: d.loginOf(t),
 	})
-	d.note(Prerequisite, keepEndpoint+"The chart value config.endpoints needs the draft's endpoint, for the serverAddress %[2]s. If yours has another name, pass that.", endpoint, redactAddress(address))
+	d.note(Prerequisite, keepEndpoint+"The chart value config.endpoints needs the draft's endpoint %[1]q for the serverAddress %[2]s. If yours has another name, pass that.", endpoint, redactAddress(address))
 	configure := func(isSet bool, what, where string) {
 		if isSet {
 			d.note(Prerequisite, keepEndpoint+"Trigger %[2]s has %[3]s. Set %[4]s in the draft's endpoint.", endpoint, t.id, what, where)

@@ -80,33 +80,6 @@ func (d *disk) loadChart(dir string, depth int) (*helmchart.Chart, error) {
 	return (&walk{disk: d, dir: dir, rules: rules}).load(depth)
 }
 
-func (w *walk) load(depth int) (*helmchart.Chart, error) {
-	if depth > maxDepth {
-		return nil, fmt.Errorf("%s depends on itself", w.dir)
-	}
-	if err := w.enter(w.dir, w.add); err != nil {
-		return nil, err
-	}
-	c, err := loader.LoadFiles(w.files)
-	if err != nil {
-		return nil, err
-	}
-	for _, t := range c.Templates {
-		w.paths[t] = filepath.Join(w.dir, t.Name)
-	}
-	for _, name := range w.subcharts {
-		if err := w.addDependency(c, name, depth, w.loadSubchart); err != nil {
-			return nil, err
-		}
-	}
-	return c, w.addLocalDependencies(c, w.dir, depth)
-}
-
-// loadSubchart loads a folder in charts/. Helm applies the top chart's .helmignore to it, and does not read its own.
-func (w *walk) loadSubchart(dir string, depth int) (*helmchart.Chart, error) {
-	return (&walk{disk: w.disk, dir: dir, rules: w.rules, below: path.Join(w.below, "charts", filepath.Base(dir))}).load(depth)
-}
-
 // addLocalDependencies does what helm dependency build does for a repository of file://.
 func (d *disk) addLocalDependencies(c *helmchart.Chart, dir string, depth int) error {
 	for _, wanted := range c.Metadata.Dependencies {
@@ -181,6 +154,33 @@ type walk struct {
 	below     string
 	files     []*archive.BufferedFile
 	subcharts []string
+}
+
+func (w *walk) load(depth int) (*helmchart.Chart, error) {
+	if depth > maxDepth {
+		return nil, fmt.Errorf("%s depends on itself", w.dir)
+	}
+	if err := w.enter(w.dir, w.add); err != nil {
+		return nil, err
+	}
+	c, err := loader.LoadFiles(w.files)
+	if err != nil {
+		return nil, err
+	}
+	for _, t := range c.Templates {
+		w.paths[t] = filepath.Join(w.dir, t.Name)
+	}
+	for _, name := range w.subcharts {
+		if err := w.addDependency(c, name, depth, w.loadSubchart); err != nil {
+			return nil, err
+		}
+	}
+	return c, w.addLocalDependencies(c, w.dir, depth)
+}
+
+// loadSubchart loads a folder in charts/. Helm applies the top chart's .helmignore to it, and does not read its own.
+func (w *walk) loadSubchart(dir string, depth int) (*helmchart.Chart, error) {
+	return (&walk{disk: w.disk, dir: dir, rules: w.rules, below: path.Join(w.below, "charts", filepath.Base(dir))}).load(depth)
 }
 
 // add takes a path within the chart, with slashes.
