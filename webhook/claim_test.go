@@ -1,15 +1,22 @@
 package webhook
 
 import (
+	"context"
+	"errors"
 	"fmt"
+	"strings"
 	"testing"
 
+	"github.com/go-logr/logr/funcr"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	admissionv1 "k8s.io/api/admission/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
@@ -29,6 +36,33 @@ func TestAFirstClaimIsOneWriteAndNoRead(t *testing.T) {
 			require.NoError(t, err)
 			assert.Equal(t, calls{writes: 1}, n)
 			assert.Equal(t, "new", owner(t, live))
+		})
+	}
+}
+
+func TestDeniedScaleBinding(t *testing.T) {
+	const policy = "known-kinds-only"
+	denial := apierrors.NewForbidden(schema.GroupResource{Resource: "scalebindings"}, "web",
+		errors.New("ValidatingAdmissionPolicy '"+policy+"' denied request"))
+	for name, known := range map[string][]client.Object{
+		"names the write and logs the cause when a create is denied":  nil,
+		"names the write and logs the cause when an update is denied": {freeBinding("gone")},
+	} {
+		t.Run(name, func(t *testing.T) {
+			live := interceptor.NewClient(store(t, known...), interceptor.Funcs{
+				Create: func(context.Context, client.WithWatch, client.Object, ...client.CreateOption) error { return denial },
+				Update: func(context.Context, client.WithWatch, client.Object, ...client.UpdateOption) error { return denial },
+			})
+			var logged strings.Builder
+			ctx := log.IntoContext(request(t), funcr.New(func(_, line string) { logged.WriteString(line) }, funcr.Options{}))
+
+			_, err := validator(t, store(t, known...), live).ValidateCreate(ctx, builders.MakeAutoScaler("ns", "new").UID("new").Obj())
+
+			require.True(t, apierrors.IsInternalError(err), "%v", err)
+			assert.Contains(t, err.Error(), "could not read other objects or write the ScaleBinding")
+			assert.NotContains(t, err.Error(), policy)
+			assert.Contains(t, logged.String(), "an AutoScaler could not be validated")
+			assert.Contains(t, logged.String(), policy)
 		})
 	}
 }
