@@ -21,7 +21,7 @@ jobs:
       - uses: ./.github/actions/setup-go
       # The oldest supported Kubernetes is too old to emulate.
       - id: oldest
-        uses: mamba-org/setup-micromamba@v2
+        uses: mamba-org/setup-micromamba@v3
         with:
           environment-name: oldest
           create-args: --channel conda-forge kubernetes-server=1.30

@@ -60,7 +60,7 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/setup-go
       - id: tools
-        uses: mamba-org/setup-micromamba@v2
+        uses: mamba-org/setup-micromamba@v3
         with:
           environment-name: gitops
           create-args: --channel conda-forge argocd-cli=3.4.3 opentofu=1.11.5 terraform-provider-kubernetes=3.1.0

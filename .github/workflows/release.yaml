@@ -34,7 +34,7 @@ jobs:
         uses: actions/attest-build-provenance@v3
         with:
           subject-checksums: dist/SHA256SUMS
-      - uses: docker/login-action@v3
+      - uses: docker/login-action@v4
         with:
           registry: ${{ vars.REGISTRY }}
           username: ${{ github.actor }}

@@ -108,7 +108,7 @@ func (r *Release) defaults() error {
 		r.Namespace = Namespace
 	}
 	if r.KubeVersion == "" {
-		r.KubeVersion, r.APIVersions = "1.37.2", append(r.APIVersions, MutatingAdmissionPolicy)
+		r.KubeVersion, r.APIVersions = "1.37.3", append(r.APIVersions, MutatingAdmissionPolicy)
 	}
 	if r.Chart == "" {
 		root, err := binaries.CheckoutRoot()
