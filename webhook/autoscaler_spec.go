@@ -98,7 +98,8 @@ func (v *AutoScalerValidator) evaluateRules(ctx context.Context, old, a *v1alpha
 		in.Others = list.Items
 	}
 	errs, warnings := v.Rules.Check(ctx, in)
-	r.errs, r.warnings = append(r.errs, errs...), warnings
+	r.errs = append(r.errs, errs...)
+	r.warnings = append(r.warnings, warnings...)
 	return nil
 }
 

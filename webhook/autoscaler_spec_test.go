@@ -52,6 +52,21 @@ func TestRulesOfThePlatformDenyAndWarnAndTheOthersAreGatheredOnlyForThem(t *test
 	assert.Equal(t, "new", owner(t, live))
 }
 
+func TestEvaluateRules(t *testing.T) {
+	t.Run("keeps the warnings of earlier steps", func(t *testing.T) {
+		set, err := rules.New([]rules.Config{{Name: "always", Action: rules.Warn, Expression: "false", Message: "from the rule"}}, v1alpha1.Defaults{})
+		require.NoError(t, err)
+		v := &AutoScalerValidator{Rules: set}
+		r := result{warnings: []string{"from an earlier step"}}
+
+		require.NoError(t, v.evaluateRules(request(t), nil, stored("web", 0), &r))
+
+		require.Len(t, r.warnings, 2)
+		assert.Equal(t, "from an earlier step", r.warnings[0])
+		assert.Contains(t, r.warnings[1], "from the rule")
+	})
+}
+
 func TestSwitchingADryRunOffDoesNotPassABudget(t *testing.T) {
 	other := builders.MakeAutoScaler("ns", "api").UID("api").Target("api").Obj()
 	old := shadow("web")
