@@ -12,7 +12,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
@@ -48,6 +47,8 @@ type AutoScalerValidator struct {
 	FieldManager string
 	// Namespaces that the operator watches; empty: all.
 	Namespaces []string
+	// Stalls makes requests give way while the API server has no seat for the operator. It may be nil.
+	Stalls *StallBreaker
 }
 
 // ManagerFinder returns a *binding.ManagerError if another replica manager scales a workload.
@@ -63,6 +64,8 @@ type result struct {
 	waitWarning string
 	// warnings are those of the platform's rules, and those about what an update changes.
 	warnings []string
+	// claimed is set once the request's claim is stored.
+	claimed bool
 }
 
 // ValidateCreate implements admission.Validator.
@@ -70,8 +73,12 @@ func (v *AutoScalerValidator) ValidateCreate(ctx context.Context, a *v1alpha1.Au
 	if err := v.checkNamespace(a); err != nil {
 		return nil, err
 	}
-	r, err := v.validateCreate(ctx, a)
-	return v.respond(ctx, a, r, err)
+	return v.admit(ctx, a, func(ctx context.Context) (result, error) {
+		if a.GenerateName != "" {
+			keepSeat(ctx) // A retry gets another name, so a claim that was cut short would block it.
+		}
+		return v.validateCreate(ctx, a)
+	})
 }
 
 // ValidateUpdate implements admission.Validator.
@@ -82,11 +89,33 @@ func (v *AutoScalerValidator) ValidateUpdate(ctx context.Context, old, a *v1alph
 	if err := v.checkNamespace(a); err != nil {
 		return nil, err
 	}
-	r, err := v.validate(ctx, old, a)
-	if len(r.errs) == 0 && a.Spec.DryRun && v.holds(ctx, old) {
-		r.warnings = append(r.warnings, fmt.Sprintf(warnStopsScaling, targetOf(old).Describe()))
+	return v.admit(ctx, a, func(ctx context.Context) (result, error) {
+		if a.Spec.Paused && !wantsNewClaim(old, a) {
+			keepSeat(ctx) // A pause fails open, and a 429 would reject it.
+		}
+		r, err := v.validate(ctx, old, a)
+		if len(r.errs) == 0 && a.Spec.DryRun && v.holds(ctx, old) {
+			r.warnings = append(r.warnings, fmt.Sprintf(warnStopsScaling, targetOf(old).Describe()))
+		}
+		return r, err
+	})
+}
+
+// admit responds with the result of a validation, unless the request gives way before its claim is stored. The claim
+// is the last step and fails in a canceled request, so a request that has one has passed every check.
+func (v *AutoScalerValidator) admit(ctx context.Context, a *v1alpha1.AutoScaler, validate func(context.Context) (result, error)) (admission.Warnings, error) {
+	seated, leave := v.Stalls.enter(ctx)
+	defer leave()
+	r, err := validate(seated)
+	if r.claimed && err == nil {
+		keepSeat(seated)
+		return v.respond(ctx, a, r, nil)
 	}
-	return v.respond(ctx, a, r, err)
+	warnings, err := v.respond(seated, a, r, err)
+	if gaveWay(seated) {
+		return nil, errGaveWay
+	}
+	return warnings, err
 }
 
 // ValidateDelete implements admission.Validator.
@@ -142,7 +171,7 @@ func (v *AutoScalerValidator) validate(ctx context.Context, old, a *v1alpha1.Aut
 	if err := v.limitPerTarget(ctx, old, a, &r); err != nil {
 		return r, err
 	}
-	newClaim := wantsClaim(a) && (old == nil || !wantsClaim(old) || targetOf(old) != targetOf(a))
+	newClaim := wantsNewClaim(old, a)
 	if old != nil && !newClaim && len(r.errs) > 0 {
 		known, err := v.validateSpec(ctx, old)
 		if err != nil {
@@ -166,6 +195,10 @@ func (v *AutoScalerValidator) validate(ctx context.Context, old, a *v1alpha1.Aut
 }
 
 func wantsClaim(a *v1alpha1.AutoScaler) bool { return !a.Spec.DryRun && a.DecodeError == "" }
+
+func wantsNewClaim(old, a *v1alpha1.AutoScaler) bool {
+	return wantsClaim(a) && (old == nil || !wantsClaim(old) || targetOf(old) != targetOf(a))
+}
 
 func (v *AutoScalerValidator) limitPerTarget(ctx context.Context, old, a *v1alpha1.AutoScaler, r *result) error {
 	if old != nil && targetOf(old) == targetOf(a) {
@@ -192,7 +225,7 @@ func (v *AutoScalerValidator) respond(ctx context.Context, a *v1alpha1.AutoScale
 	case errors.As(err, &taken):
 		return nil, taken.error
 	case err != nil:
-		log.FromContext(ctx).Error(err, "an AutoScaler could not be validated")
+		logFailure(ctx, err, "an AutoScaler could not be validated")
 		return nil, apierrors.NewInternalError(errors.New("the operator could not read other objects or write the ScaleBinding; try again, or see its log"))
 	case len(r.errs) > 0:
 		return r.warnings, invalidError("AutoScaler", a.Name, r.errs)

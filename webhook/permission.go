@@ -55,6 +55,11 @@ func (v *AutoScalerValidator) authorizeTakeover(ctx context.Context, a *v1alpha1
 	case first != nil:
 		t.previous = fmt.Sprintf("is awaited by AutoScaler %q", first.Name)
 	case !follows:
+		if b.Spec.Epoch == 1 && !b.OwnerStored() {
+			// This may be the retry of a request that gave way after its claim. After a second such claim,
+			// the last owner would be unknown, and the next retry would need the permission.
+			keepSeat(ctx)
+		}
 		t.epoch = b.Spec.Epoch + 1
 		return t, nil
 	}

@@ -83,7 +83,11 @@ func (v *VerticalAutoscalers) of(ctx context.Context, a *v1alpha1.AutoScaler) []
 	if err == nil && len(found) > 0 {
 		allowed, err = v.requesterMayList(ctx, a.Namespace)
 	}
-	if err != nil && !apierrors.IsNotFound(err) && !apierrors.IsForbidden(err) {
+	switch {
+	case err == nil, apierrors.IsNotFound(err), apierrors.IsForbidden(err):
+	case ctx.Err() != nil, apierrors.IsTooManyRequests(err):
+		log.FromContext(ctx).V(1).Info("the API server is too busy to list VerticalPodAutoscalers for warnings")
+	default:
 		log.FromContext(ctx).Error(err, "VerticalPodAutoscalers cannot be read for warnings")
 	}
 	if !allowed {

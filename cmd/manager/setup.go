@@ -89,6 +89,7 @@ func (p *operator) addWebhooks() {
 		Limits: p.config.Limits, MetricsAPIs: p.config.MetricsAPIs, Defaults: p.config.Defaults.Defaults, Rules: p.rules, FieldManager: controller.FieldManager,
 		Namespaces: p.options.watchNamespaces, MarkPods: p.config.MarkPods,
 		Vertical: &webhook.VerticalAutoscalers{API: p.clientset.RESTClient(), Access: p.clientset.AuthorizationV1().SubjectAccessReviews()},
+		Stalls:   webhook.NewStallBreaker(p.clientset.RESTClient(), clock.RealClock{}),
 	}
 	if p.config.Claims.RequirePermission {
 		autoscalers.Access = p.clientset.AuthorizationV1().SubjectAccessReviews()

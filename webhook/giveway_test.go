@@ -1,0 +1,277 @@
+package webhook
+
+import (
+	"context"
+	"fmt"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/go-logr/logr/funcr"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	admissionv1 "k8s.io/api/admission/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+	"sigs.k8s.io/controller-runtime/pkg/log"
+
+	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/test/env/builders"
+)
+
+// crowd is a validator whose API server can run out of seats. It runs in virtual time.
+type crowd struct {
+	*testing.T
+	validator *AutoScalerValidator
+	stored    client.WithWatch
+	// waitsFor is the kind of request that waits until the test frees a seat: "read", "write" or "response".
+	waitsFor string
+	freed    chan struct{}
+	// hasSeats lets the probe through while the other requests wait.
+	hasSeats       bool
+	probes, errors atomic.Int32
+	responses      []chan error
+}
+
+func inCrowd(t *testing.T, name, waitsFor string, test func(*crowd)) {
+	t.Helper()
+	t.Run(name, func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
+			t.Helper()
+			c := &crowd{T: t, stored: store(t, profile()), waitsFor: waitsFor, freed: make(chan struct{})}
+			c.validator = validator(t, store(t, profile()), interceptor.NewClient(c.stored, interceptor.Funcs{Get: c.get, Create: c.create, Update: c.update}))
+			c.validator.Stalls = &StallBreaker{clock: clock.RealClock{}, probe: c.probe}
+			test(c)
+			c.outcomes()
+			c.pass(time.Minute)
+			assert.False(t, c.validator.Stalls.watching, "the watch ends with the burst")
+			assert.Zero(t, c.errors.Load(), "errors in the log")
+		})
+	})
+}
+
+func (c *crowd) wait(ctx context.Context, step string) error {
+	if step == c.waitsFor {
+		select {
+		case <-c.freed:
+		case <-ctx.Done():
+		}
+	}
+	return ctx.Err()
+}
+
+func (c *crowd) probe(ctx context.Context) {
+	c.probes.Add(1)
+	if !c.hasSeats {
+		_ = c.wait(ctx, c.waitsFor)
+	}
+}
+
+func (c *crowd) get(ctx context.Context, next client.WithWatch, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
+	if err := c.wait(ctx, "read"); err != nil {
+		return err
+	}
+	return next.Get(ctx, key, o, options...)
+}
+
+func (c *crowd) create(ctx context.Context, next client.WithWatch, o client.Object, options ...client.CreateOption) error {
+	return c.write(ctx, func() error { return next.Create(ctx, o, options...) })
+}
+
+func (c *crowd) update(ctx context.Context, next client.WithWatch, o client.Object, options ...client.UpdateOption) error {
+	return c.write(ctx, func() error { return next.Update(ctx, o, options...) })
+}
+
+func (c *crowd) write(ctx context.Context, store func() error) error {
+	if err := c.wait(ctx, "write"); err != nil {
+		return err
+	}
+	if err := store(); err != nil {
+		return err
+	}
+	return c.wait(ctx, "response")
+}
+
+func fromDeployTool(r *admissionv1.AdmissionRequest) {
+	r.UserInfo.Username = "system:serviceaccount:ci:deployer"
+}
+
+// send starts a request, and returns when it waits or has ended.
+func (c *crowd) send(validate func(context.Context) error, changes ...func(*admissionv1.AdmissionRequest)) {
+	countErrors := funcr.New(func(string, string) { c.errors.Add(1) }, funcr.Options{})
+	ctx := log.IntoContext(request(c.T, append([]func(*admissionv1.AdmissionRequest){fromDeployTool}, changes...)...), countErrors)
+	response := make(chan error, 1)
+	c.responses = append(c.responses, response)
+	go func() { response <- validate(ctx) }()
+	synctest.Wait()
+}
+
+// creation returns the validation of a new AutoScaler. Like the API server, it gives each attempt another UID.
+func (c *crowd) creation(name string, changes ...func(*v1alpha1.AutoScaler)) func(context.Context) error {
+	a := builders.MakeAutoScaler("ns", name).Target(name).UID(fmt.Sprint("attempt-", len(c.responses))).Obj()
+	for _, change := range changes {
+		change(a)
+	}
+	return func(ctx context.Context) error {
+		_, err := c.validator.ValidateCreate(ctx, a)
+		return err
+	}
+}
+
+func (c *crowd) burst(n int, changes ...func(*admissionv1.AdmissionRequest)) {
+	for i := range n {
+		c.send(c.creation(fmt.Sprint("service-", i)), changes...)
+	}
+}
+
+func (c *crowd) pass(d time.Duration) {
+	<-time.After(d)
+	synctest.Wait()
+}
+
+// outcomes ends the stall, and returns a character for each request: + if it was admitted, - if it gave way.
+func (c *crowd) outcomes() (all string) {
+	select {
+	case <-c.freed:
+	default:
+		close(c.freed)
+	}
+	for _, response := range c.responses {
+		err := <-response
+		response <- err
+		if err == nil {
+			all += "+"
+			continue
+		}
+		require.True(c, apierrors.IsTooManyRequests(err), "%v", err)
+		seconds, _ := apierrors.SuggestsClientDelay(err)
+		assert.Positive(c, seconds, "client-go retries only with Retry-After")
+		all += "-"
+	}
+	return all
+}
+
+func TestStallBreaker(t *testing.T) {
+	const firstStall = quietPeriod + probeTimeout
+
+	inCrowd(t, "turns away the younger half of a stall", "write", func(c *crowd) {
+		c.burst(6)
+		c.pass(firstStall)
+		assert.Equal(c, "+++---", c.outcomes())
+		var bindings v1alpha1.ScaleBindingList
+		require.NoError(c, c.stored.List(c.Context(), &bindings))
+		assert.Len(c, bindings.Items, 3)
+	})
+
+	inCrowd(t, "lets a short stall end by itself", "write", func(c *crowd) {
+		c.burst(6)
+		c.pass(firstStall - time.Millisecond)
+		assert.Equal(c, "++++++", c.outcomes())
+	})
+
+	inCrowd(t, "goes on until one request is left", "write", func(c *crowd) {
+		c.burst(6)
+		c.pass(time.Minute)
+		assert.Equal(c, "+-----", c.outcomes())
+	})
+
+	inCrowd(t, "neither probes for a lone request nor turns it away", "write", func(c *crowd) {
+		c.burst(1)
+		c.pass(time.Minute)
+		assert.Equal(c, "+", c.outcomes())
+		assert.Zero(c, c.probes.Load())
+	})
+
+	inCrowd(t, "does not probe for a burst that is quick", "write", func(c *crowd) {
+		c.burst(6)
+		c.pass(quietPeriod / 2)
+		c.outcomes()
+		c.pass(time.Minute)
+		assert.Zero(c, c.probes.Load())
+	})
+
+	inCrowd(t, "leaves a burst alone that is merely slow", "write", func(c *crowd) {
+		c.hasSeats = true
+		c.burst(6)
+		c.pass(time.Minute)
+		assert.Equal(c, "++++++", c.outcomes())
+	})
+
+	inCrowd(t, "waits again if a request finishes during the probe", "write", func(c *crowd) {
+		c.burst(4)
+		c.pass(firstStall / 2)
+		c.send(c.creation("quick"), dryRun)
+		c.pass(firstStall / 2)
+		assert.Equal(c, "+++++", c.outcomes())
+	})
+
+	inCrowd(t, "turns no person away", "write", func(c *crowd) {
+		c.burst(6, func(r *admissionv1.AdmissionRequest) { r.UserInfo.Username = "on-call" })
+		c.pass(time.Minute)
+		assert.Equal(c, "++++++", c.outcomes())
+	})
+
+	inCrowd(t, "turns away server-side dry runs", "read", func(c *crowd) {
+		c.burst(4, dryRun)
+		c.pass(firstStall)
+		assert.Equal(c, "++--", c.outcomes())
+	})
+
+	inCrowd(t, "does not admit a request whose lookup for a warning it has canceled", "read", func(c *crowd) {
+		for _, name := range []string{"first", "second"} {
+			c.send(c.creation(name, func(a *v1alpha1.AutoScaler) { a.Spec.DryRun = true }))
+		}
+		c.pass(firstStall)
+		assert.Equal(c, "+-", c.outcomes())
+	})
+
+	inCrowd(t, "does not turn away a request that knows its claim is stored", "read", func(c *crowd) {
+		c.burst(4)
+		c.pass(time.Minute)
+		assert.Equal(c, "++++", c.outcomes())
+	})
+
+	inCrowd(t, "does not turn away a pause", "read", func(c *crowd) {
+		c.burst(1, dryRun)
+		c.send(func(ctx context.Context) error {
+			web := builders.MakeAutoScaler("ns", "web")
+			_, err := c.validator.ValidateUpdate(ctx, web.Obj(), web.Paused().Obj())
+			return err
+		})
+		c.pass(time.Minute)
+		assert.Equal(c, "-+", c.outcomes())
+	})
+
+	inCrowd(t, "does not turn away a generated name, whose claim would block its retry", "response", func(c *crowd) {
+		c.burst(1)
+		c.send(c.creation("web-x7k2p", func(a *v1alpha1.AutoScaler) { a.GenerateName = "web-" }))
+		c.pass(time.Minute)
+		assert.Equal(c, "-+", c.outcomes())
+	})
+
+	inCrowd(t, "admits the retry of a request that gave way after its claim", "response", func(c *crowd) {
+		c.burst(1)
+		for range 3 {
+			c.send(c.creation("web"))
+			c.pass(2 * firstStall)
+		}
+		require.Equal(c, "attempt-3", owner(c.T, c.stored))
+		c.send(c.creation("web"))
+		assert.Equal(c, "+---+", c.outcomes())
+		assert.Equal(c, "attempt-4", owner(c.T, c.stored))
+	})
+
+	inCrowd(t, "admits that retry without the permission to take over", "response", func(c *crowd) {
+		c.validator.Access = &authorizer{}
+		c.send(c.creation("older", func(a *v1alpha1.AutoScaler) { a.GenerateName = "old" }))
+		for range 2 {
+			c.send(c.creation("web"))
+			c.pass(2 * firstStall)
+		}
+		assert.Equal(c, "+-+", c.outcomes())
+		assert.Equal(c, "attempt-2", owner(c.T, c.stored))
+	})
+}
