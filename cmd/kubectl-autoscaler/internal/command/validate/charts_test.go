@@ -162,6 +162,10 @@ func TestRenderCharts(t *testing.T) {
 			},
 			countFault + "1/1",
 		},
+		"skips a subchart whose files are all ignored": {
+			tree{"web/.helmignore": "charts/old/*", "web/charts/old/Chart.yaml": chartNamed("old"), "web/charts/old/templates/a.yaml": "{{"},
+			countFault + "1/1",
+		},
 		"does not apply the .helmignore of a subchart": {
 			tree{hpaTemplate: "", "web/charts/a/Chart.yaml": chartNamed("a"), "web/charts/a/.helmignore": "*.bak", "web/charts/a/templates/hpa.bak": webHPA},
 			countFault + "1/1",
