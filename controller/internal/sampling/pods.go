@@ -141,7 +141,10 @@ func (e *reading) measurePods(metric int, s scaling.Sample) scaling.Sample {
 		load.Levels = m.PerPod.Levels(e.Inputs[metric].Pods, s.Usage, s.At)
 	}
 	average, measured := load.Average()
-	if measured == 0 {
+	switch {
+	case len(e.Inputs[metric].Pods) == 0:
+		s = invalid(v1alpha1.ReasonNoMeasuredPods, fmt.Sprintf("the selector %q matches no pod of the workload (see kubectl get pods --show-labels)", e.selector))
+	case measured == 0:
 		s = e.Inputs[metric].whyUnmeasured(load.Skipped)
 	}
 	s.Usage, s.Pods, s.Value = nil, load, average*float64(measured)
@@ -154,6 +157,9 @@ func (e *reading) explainNoData(metric int, s scaling.Sample) scaling.Sample {
 	unmeasured := e.measurePods(metric, scaling.Sample{Usage: &scaling.Usage{}, At: e.Now})
 	if NeedsFix(unmeasured) {
 		return unmeasured
+	}
+	if len(e.Inputs[metric].Pods) == 0 {
+		s.Message = unmeasured.Message + "; " + s.Message
 	}
 	s.Pods = unmeasured.Pods
 	return s

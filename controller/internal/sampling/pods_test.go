@@ -27,15 +27,23 @@ type onePod struct {
 	pod     scaling.Pod
 	listErr error
 	usage   map[string]scaling.PodSample
+	// isUnselected hides the pod from the selector, and noData its usage from the sampler.
+	isUnselected, noData bool
 }
 
 func (s *onePod) Pods(context.Context, types.NamespacedName, kubepods.Query) ([]scaling.Pod, error) {
+	if s.isUnselected {
+		return nil, nil
+	}
 	return []scaling.Pod{s.pod}, s.listErr
 }
 
 func (*onePod) Release(types.NamespacedName) {}
 
 func (s *onePod) Samples(prometheus.Subscriber, time.Time) (samples []scaling.Sample, newest time.Time, ready bool) {
+	if s.noData {
+		return []scaling.Sample{invalid(prometheus.ReasonNoData, "no value")}, noon, true
+	}
 	return []scaling.Sample{{Validity: scaling.Valid, At: noon, Usage: &scaling.Usage{Pods: s.usage}}}, noon, true
 }
 
@@ -81,6 +89,12 @@ func TestReadPods(t *testing.T) {
 		"does not measure a Pending pod":   {func(s *onePod) { s.pod.Phase = scaling.PodPending }, v1alpha1.ReasonNoMeasuredPods, "no pod is running", false},
 		"does not measure a pod's start":   {func(s *onePod) { s.pod.Started, s.pod.ReadyChanged = noon, noon }, v1alpha1.ReasonNoMeasuredPods, "still starting", false},
 		"does not treat no sample as 0":    {func(s *onePod) { clear(s.usage) }, v1alpha1.ReasonNoMeasuredPods, "no sample", false},
+		"names a selector that matches no pod": {
+			func(s *onePod) { s.isUnselected = true }, v1alpha1.ReasonNoMeasuredPods, `the selector "app=web" matches no pod`, false,
+		},
+		"names that selector if the source has no data": {
+			func(s *onePod) { s.isUnselected, s.noData = true, true }, prometheus.ReasonNoData, `the selector "app=web" matches no pod`, false,
+		},
 		"does not measure an old sample": {
 			func(s *onePod) { s.usage["web"] = scaling.PodSample{Value: 0.5, At: noon.Add(-10 * time.Minute)} },
 			v1alpha1.ReasonNoMeasuredPods, "too old", false,
