@@ -222,10 +222,12 @@ kind: ValidatingAdmissionPolicyBinding
 metadata: {name: no-guards}
 spec: {policyName: no-guards, validationActions: [Deny]}
 EOF`)
+	// The guard denies anyone else too, and the API server reports only one denial.
+	asOperator := o.As(t, o.Operator)
 	require.EventuallyWithT(t, func(c *assert.CollectT) {
 		probe := &v1alpha1.ScaleGuard{Spec: v1alpha1.ScaleGuardSpec{Held: "/"}}
 		probe.Namespace, probe.Name = o.namespace, "probe"
-		assert.ErrorContains(c, o.Client.Create(t.Context(), probe, client.DryRunAll), "no-guards")
+		assert.ErrorContains(c, asOperator.Create(t.Context(), probe, client.DryRunAll), "no-guards")
 	}, waitTimeout, waitInterval)
 	o.run("kubectl -n " + o.namespace + " delete scaleguards --all")
 	assert.Contains(t, o.plugin(o.admin, "audit").out, "no ScaleGuard lists the workload yet")
