@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -24,6 +25,7 @@ var servedKinds = map[string][]string{
 	"apps/v1":                        {"Deployment"},
 	"policy/v1":                      {"PodDisruptionBudget"},
 	"autoscaling/v2":                 {"HorizontalPodAutoscaler"},
+	"coordination.k8s.io/v1":         {"Lease"},
 	"keda.sh/v1alpha1":               {"ScaledObject"},
 	"autoscale.example.com/v1alpha1": {"AutoScaler", "ScaleBinding"},
 }
@@ -35,6 +37,8 @@ type fakeCluster struct {
 	url     string
 	// onPatch responds to a patch. If it is nil, writes are ignored.
 	onPatch http.HandlerFunc
+	// date is its time, unless that is zero.
+	date time.Time
 }
 
 // useCluster starts a cluster with some manifests, and makes it that of the kubeconfig.
@@ -70,7 +74,12 @@ func useCluster(t *testing.T, manifests ...string) *fakeCluster {
 		mux.HandleFunc(prefix, serveJSON(resources))
 	}
 	mux.HandleFunc("/apis", serveJSON(groups))
-	server := httptest.NewServer(mux)
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if !c.date.IsZero() {
+			w.Header().Set("Date", c.date.Format(http.TimeFormat))
+		}
+		mux.ServeHTTP(w, r)
+	}))
 	t.Cleanup(server.Close)
 	c.url = server.URL
 

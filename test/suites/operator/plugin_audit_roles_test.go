@@ -21,6 +21,22 @@ import (
 	"example.com/platform/autoscale-operator/test/env/script"
 )
 
+// bindAuditRole gives a user the manual's role in all namespaces, and returns the role's name.
+func (c *cluster) bindAuditRole(user string) string {
+	c.Helper()
+	blocks, err := script.Read("../../../docs/tasks/audit.md")
+	require.NoError(c, err)
+	i := slices.IndexFunc(blocks, func(b script.Block) bool { return b.File() == "audit-role.yaml" })
+	require.NotEqual(c, -1, i)
+	var role rbacv1.ClusterRole
+	require.NoError(c, yaml.UnmarshalStrict([]byte(blocks[i].Text), &role))
+	c.create(&role, &rbacv1.ClusterRoleBinding{
+		ObjectMeta: metav1.ObjectMeta{Name: role.Name},
+		RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: role.Name}, Subjects: []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: user}},
+	})
+	return role.Name
+}
+
 func TestAuditPermissions(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, env.New(t, env.Own()))
@@ -56,17 +72,7 @@ func TestAuditPermissions(t *testing.T) {
 	})
 
 	t.Run("the manual's role completes the audit", func(t *testing.T) {
-		blocks, err := script.Read("../../../docs/tasks/audit.md")
-		require.NoError(t, err)
-		i := slices.IndexFunc(blocks, func(b script.Block) bool { return b.File() == "audit-role.yaml" })
-		require.NotEqual(t, -1, i)
-		var role rbacv1.ClusterRole
-		require.NoError(t, yaml.UnmarshalStrict([]byte(blocks[i].Text), &role))
-		c.create(&role, &rbacv1.ClusterRoleBinding{
-			ObjectMeta: metav1.ObjectMeta{Name: role.Name},
-			RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: role.Name}, Subjects: []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: "auditor"}},
-		})
-		grant(role.Name)
+		grant(c.bindAuditRole("auditor"))
 
 		eventually(c, 1, func() int { return c.plugin("team", "audit", "--fail-on=unowned").code }, "in one namespace")
 		eventually(c, 0, func() int {

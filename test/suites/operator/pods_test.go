@@ -3,6 +3,7 @@
 package operator
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -11,6 +12,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	externalv1beta1 "k8s.io/metrics/pkg/apis/external_metrics/v1beta1"
 	metricsv1beta1 "k8s.io/metrics/pkg/apis/metrics/v1beta1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -19,6 +21,7 @@ import (
 	"example.com/platform/autoscale-operator/scaling/kubemetrics"
 	"example.com/platform/autoscale-operator/test/env"
 	"example.com/platform/autoscale-operator/test/env/builders"
+	"example.com/platform/autoscale-operator/test/env/kinds"
 	"example.com/platform/autoscale-operator/test/env/metricsapi"
 	"example.com/platform/autoscale-operator/test/env/readypod"
 )
@@ -76,5 +79,36 @@ func TestResourceMetric(t *testing.T) {
 		}, 2*time.Minute, waitInterval, "when the last sample has expired")
 		assert.EqualValues(t, 6, c.replicas("web"))
 		c.assertNoForbiddenRequests()
+	})
+
+	t.Run("says why no pod is measured", func(t *testing.T) {
+		c := newCluster(t, env.New(t, env.Own(), env.Webhooks(), env.TargetKinds()))
+		require.NoError(t, kinds.InstallCRDs(t.Context(), c.Config))
+		server, err := metricsapi.Start(t.Context(), c.Config, busyPods{"web-a"})
+		require.NoError(t, err)
+		t.Cleanup(server.Close)
+		c.StartOperator(t, env.OperatorOptions{Config: kinds.Config})
+
+		template := builders.Deployment(c.namespace, "web", 1).Spec.Template
+		template.Spec.Containers[0].Resources.Requests = corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("1")}
+		template.Spec.Containers = append(template.Spec.Containers, corev1.Container{Name: "injected", Image: "example.com/proxy"})
+		require.NoError(t, readypod.Create(t.Context(), c.user, c.key("web-a"), &template))
+		cache := kinds.New(kinds.Cache, c.namespace, "cache", 3)
+		c.create(builders.Deployment(c.namespace, "web", 1), cache)
+		require.NoError(t, c.user.Status().Patch(t.Context(), cache, client.RawPatch(types.MergePatchType, []byte(`{"status":{"size":3,"selector":"app=typo"}}`))))
+		c.create(builders.MakeAutoScaler(c.namespace, "web").Poll(5).Utilization(v1alpha1.ResourceCPU, 60).Obj(),
+			builders.MakeAutoScaler(c.namespace, "cache").Workload(kinds.Cache, "cache").Poll(5).Utilization(v1alpha1.ResourceCPU, 60).Obj())
+		reader := c.userWith("reader", "get,list *.*")
+
+		c.awaitReason("web", v1alpha1.ConditionMetricsAvailable, "False "+v1alpha1.ReasonMissingRequest, "the sidecar has no request")
+		assert.Regexp(t, `Request +resources.requests.cpu is missing in container injected\n`, c.plugin(reader, "explain", "web").out)
+		withoutPods := c.plugin(c.userWith("narrow", "get,list *.autoscale.example.com", "get *.apps"), "explain", "web")
+		assert.Zero(t, withoutPods.code)
+		assert.Contains(t, withoutPods.out, "every container, including sidecars")
+		assert.NotContains(t, withoutPods.out, "is missing in")
+
+		require.Eventually(t, func() bool {
+			return strings.Contains(c.plugin(reader, "explain", "cache").out, `the selector "app=typo" matches no pod`)
+		}, 3*time.Minute, 5*time.Second)
 	})
 }

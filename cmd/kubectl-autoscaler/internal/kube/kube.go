@@ -30,6 +30,7 @@ type Flags struct {
 	overrides clientcmd.ConfigOverrides
 	// AllNamespaces is -A.
 	AllNamespaces bool
+	clock         serverClock
 }
 
 // Add registers --kubeconfig, --context, --cluster, --user, --server, --as, --token,
@@ -93,6 +94,7 @@ func (f *Flags) Client() (client.WithWatch, error) {
 	if err != nil {
 		return nil, err
 	}
+	config.Wrap(f.clock.wrap)
 	c, err := NewClient(config)
 	if err != nil {
 		return nil, err

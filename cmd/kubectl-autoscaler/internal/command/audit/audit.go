@@ -2,6 +2,7 @@
 package audit
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -36,7 +37,7 @@ Findings say why an owner does not work. They do not change the state. Except fo
 they are the checks of validate. What could not be checked is named after the summary.
 
   failing          an HPA or a ScaledObject has a failing condition or metric, or an AutoScaler
-                   has lacked a metric for five minutes
+                   has lacked a metric for five minutes, or no operator has run for two minutes
   sets-replicas    the last applied manifest of an autoscaled workload sets the count
   two-owners       two autoscalers scale one workload, or two HPAs select the same pods
   wrong-target     the reference has the wrong kind or group, or a Rollout replaces the workload
@@ -156,6 +157,7 @@ func (o *options) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	r.operators.writeOutages(o.streams.Err)
 	if err := format(o.streams.Out, r, o.now(), !o.noHeaders); err != nil {
 		return err
 	}
@@ -180,7 +182,11 @@ func (o *options) collector() (*collector, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &collector{client: c, managers: managers, registered: config.Managers, kinds: config.Kinds(), now: o.now()}, nil
+	serverTime := o.kube.ServerTime()
+	return &collector{
+		client: c, managers: managers, registered: config.Managers, kinds: config.Kinds(),
+		now: cmp.Or(serverTime, o.now()), serverTime: serverTime,
+	}, nil
 }
 
 func (o *options) summarize(c *collector, r report) {

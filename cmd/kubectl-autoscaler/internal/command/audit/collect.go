@@ -35,7 +35,8 @@ type collector struct {
 	registered []binding.ManagerConfig
 	// kinds are listed in full. Of any other kind, only the objects that something targets are audited.
 	kinds workload.Kinds
-	now   time.Time
+	// now is serverTime, unless that is zero because the API server does not send it.
+	now, serverTime time.Time
 
 	// namespace is empty for all. The selector only chooses what is reported, because the checks need the other workloads too.
 	namespace string
@@ -87,7 +88,8 @@ func (c *collector) collect(ctx context.Context, namespace string, selector labe
 		c.live.Workloads = append(c.live.Workloads, t.document)
 	}
 	r.orphans = c.runChecks(ctx, known)
-	r.entries = c.entries(ctx, known, ownersErr != nil || len(c.forbidden) > 0)
+	r.operators = c.checkOperators(ctx, known)
+	r.entries = c.entries(ctx, known, r.operators, ownersErr != nil || len(c.forbidden) > 0)
 	if ownersErr != nil {
 		c.coverage.addGap("the autoscalers of the kinds that cannot be listed")
 	}
@@ -96,12 +98,13 @@ func (c *collector) collect(ctx context.Context, namespace string, selector labe
 }
 
 // entries returns an entry for each selected workload, the most urgent first.
-func (c *collector) entries(ctx context.Context, known map[targetID]facts, mayLackOwners bool) []Entry {
+func (c *collector) entries(ctx context.Context, known map[targetID]facts, operators operatorStatuses, mayLackOwners bool) []Entry {
 	var entries []Entry
 	for _, f := range known {
-		if f.target == nil || !c.selector.Matches(f.target.labels) {
+		if !c.isReported(&f) {
 			continue
 		}
+		f.outage = operators[f.target.namespace].Outage
 		f.hpaCount = c.hpaCount(ctx, &f)
 		f.mayBeGuarded = f.binding != nil || f.bindingsUnknown || (f.hpaCount != "" && c.guards.mayKeep(f.target))
 		e := newEntry(&f)
@@ -118,6 +121,10 @@ func (c *collector) entries(ctx context.Context, known map[targetID]facts, mayLa
 		)
 	})
 	return entries
+}
+
+func (c *collector) isReported(f *facts) bool {
+	return f.target != nil && c.selector.Matches(f.target.labels)
 }
 
 // listOtherKinds returns the workloads that are not Deployments.
@@ -237,6 +244,9 @@ func trimBinding(b *v1alpha1.ScaleBinding) *v1alpha1.ScaleBinding {
 func trimAutoScaler(a *v1alpha1.AutoScaler) *v1alpha1.AutoScaler {
 	kept := &v1alpha1.AutoScaler{ObjectMeta: metav1.ObjectMeta{Namespace: a.Namespace, Name: a.Name, UID: a.UID, Labels: a.Labels, Annotations: a.Annotations}, Spec: a.Spec}
 	kept.Status.Contention = a.Status.Contention
+	if d := a.Status.LastDecision; d != nil {
+		kept.Status.LastDecision = &v1alpha1.DecisionTrace{Time: d.Time}
+	}
 	kept.Status.Conditions = slices.DeleteFunc(slices.Clone(a.Status.Conditions), func(c metav1.Condition) bool { return !explainsInaction(c) && !isUnhealthy(c) })
 	return kept
 }

@@ -176,7 +176,9 @@ type facts struct {
 	hpaCount guard.Effect
 	// mayBeGuarded is true if the guard may have kept the count during the last deploy, whatever the labels say now.
 	mayBeGuarded bool
-	now          time.Time
+	// outage is empty unless it is known that no operator runs for the namespace.
+	outage string
+	now    time.Time
 }
 
 func newEntry(f *facts) Entry {
@@ -205,6 +207,7 @@ func newEntry(f *facts) Entry {
 		e.Idle, e.Stopped = f.binding.Spec.Idle, !f.binding.Spec.Idle
 	}
 	e.Why = slices.Concat(e.Why, targetNotes(t, &e), ownerNotes(f), managerNotes(f))
+	e.addOutage(f)
 	e.addHolderHealth(f)
 	e.addFindings(f)
 	e.LastForeignWrite = lastForeignWrite(f, &e)

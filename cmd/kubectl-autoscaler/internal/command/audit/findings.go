@@ -7,7 +7,7 @@ import (
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/lint"
 )
 
-// Failing means that an autoscaler reports that it does not work. No manifest shows that.
+// Failing means that an autoscaler reports that it does not work, or has no operator. No manifest shows that.
 const Failing lint.Check = "failing"
 
 // checks never change the state of a workload.
@@ -21,9 +21,10 @@ type Finding struct {
 
 // report is the result of an audit.
 type report struct {
-	entries  []Entry
-	orphans  []Orphan
-	coverage Coverage
+	entries   []Entry
+	orphans   []Orphan
+	coverage  Coverage
+	operators operatorStatuses
 }
 
 // count returns the number of workloads and orphans with a finding. Every orphan counts as a missing target.

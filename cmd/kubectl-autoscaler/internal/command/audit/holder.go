@@ -20,12 +20,17 @@ func (f *facts) activeHolder() *v1alpha1.AutoScaler {
 	if f.binding == nil || !f.binding.Confirmed(f.target.uid) {
 		return nil
 	}
-	isStopped := f.target.replicas == 0 && f.target.noCount == "" && !f.binding.Spec.Idle
 	i := slices.IndexFunc(f.autoscalers, func(a *v1alpha1.AutoScaler) bool { return a.UID == f.binding.Spec.OwnerUID })
-	if i < 0 || isStopped || f.autoscalers[i].PausedAt(f.now) {
+	if i < 0 || f.isStopped() || f.autoscalers[i].PausedAt(f.now) {
 		return nil
 	}
 	return f.autoscalers[i]
+}
+
+// isStopped reports whether the workload is at 0, and no AutoScaler has scaled it there.
+func (f *facts) isStopped() bool {
+	isIdle := f.binding != nil && f.binding.Spec.Idle
+	return f.target.replicas == 0 && f.target.noCount == "" && !isIdle
 }
 
 // isUnhealthy selects the conditions that addHolderHealth reports.

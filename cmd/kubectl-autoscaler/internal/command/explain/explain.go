@@ -21,7 +21,7 @@ import (
 
 const long = `Show the owner of the replica count, each stage of the last decision, the conditions, and
 the next changes if the load stays constant. For a workload at 0, it shows whether that is
-idle or stopped, and what wakes it.
+idle or stopped, and what wakes it. If no operator has run for two minutes, it says so first.
 
 For the last scale-up, it shows how long the new pods took to be created, scheduled, started
 and Ready, and what would shorten the longest of these stages.
@@ -86,10 +86,11 @@ func (o *options) run(ctx context.Context, args []string) error {
 func (o *options) show(ctx context.Context, g *gatherer, namespace, name string) error {
 	now := o.now()
 	v, err := g.view(ctx, namespace, name, now)
-	switch {
-	case err != nil:
+	if err != nil {
 		return err
-	case o.output == "json":
+	}
+	v.addOperator(g.operatorStatus(ctx, v, o.input.Kube.ServerTime()))
+	if o.output == "json" {
 		encoder := json.NewEncoder(o.streams.Out)
 		encoder.SetIndent("", "  ")
 		return encoder.Encode(v)

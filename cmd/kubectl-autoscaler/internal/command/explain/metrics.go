@@ -28,6 +28,9 @@ type Source struct {
 	// BusyThreshold is as in the spec. BusyOnly is set if the metric has no target.
 	BusyThreshold string `json:"busyThreshold,omitempty"`
 	BusyOnly      bool   `json:"busyOnly,omitempty"`
+
+	// missingRequest names the containers that lack the request to which the target refers.
+	missingRequest string
 }
 
 // sourcesOf describes each metric's source. profiles[i] is nil if it is not known.
@@ -84,6 +87,9 @@ func (v *View) printMetrics(w io.Writer, now time.Time) {
 			if i := slices.IndexFunc(d.Metrics, func(m v1alpha1.MetricTrace) bool { return m.Name == source.Metric }); i >= 0 {
 				printSample(w, &d.Metrics[i], now)
 			}
+		}
+		if source.missingRequest != "" {
+			fmt.Fprintf(w, "  Request   %s\n", cli.Escape(source.missingRequest))
 		}
 		if source.BusyThreshold != "" {
 			fmt.Fprintf(w, "  Threshold a pod is busy above %s\n", cli.Escape(source.BusyThreshold))

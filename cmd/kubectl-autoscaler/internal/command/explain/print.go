@@ -19,7 +19,11 @@ import (
 )
 
 func (v *View) print(w io.Writer, now time.Time, c cli.Color) {
+	v.printOutage(w, c)
 	fmt.Fprintf(w, "AutoScaler %s/%s scales %s %s: %d to %d replicas, evaluated every %d s\n\n", v.Namespace, v.AutoScaler, cli.Escape(v.TargetKind), cli.Escape(v.Target), v.MinReplicas, v.MaxReplicas, v.PollSeconds)
+	if why := v.ReadErrors["operator"]; why != "" {
+		fmt.Fprintf(w, "Operator    not checked: %s\n", cli.Escape(why))
+	}
 	if v.isOutdated {
 		fmt.Fprintln(w, "Status      "+c.Yellow("outdated: the operator has not seen the latest change; if this lasts, check that it is running"))
 	}
@@ -53,6 +57,9 @@ func (v *View) print(w io.Writer, now time.Time, c cli.Color) {
 	v.printNext(w, c)
 	v.printSettling(w)
 	v.printAge(w, now)
+	if v.outage != "" {
+		fmt.Fprintln(w, "\n"+c.Yellow("These conditions are from when an operator last ran:"))
+	}
 	printConditions(w, v.Conditions, now, c)
 }
 
@@ -181,6 +188,9 @@ func formatLimits(d *v1alpha1.DecisionTrace) string {
 func (v *View) printNext(w io.Writer, c cli.Color) {
 	fmt.Fprint(w, "\nNext        ")
 	switch {
+	case v.outage != "":
+		fmt.Fprintln(w, c.Red("nothing, until an operator runs"))
+		return
 	case v.NextUnknown != "":
 		fmt.Fprintf(w, "unknown: %s\n", cli.Escape(v.NextUnknown))
 		return

@@ -62,10 +62,12 @@ type View struct {
 	// Next is the projection for constant load. NextUnknown is the reason if there is none.
 	Next        []Move `json:"next"`
 	NextUnknown string `json:"nextUnknown,omitempty"`
-	// ReadErrors has the error for each part that could not be read: workload, pods, binding, guard and policies. A Deployment's
-	// error is also under deployment.
+	// ReadErrors has the error for each part that could not be read: workload, pods, binding, guard, policies and operator.
+	// A Deployment's error is also under deployment.
 	ReadErrors map[string]string `json:"readErrors,omitempty"`
 
+	// outage is empty unless it is known that no operator runs for the namespace.
+	outage string
 	// isOutdated is set if the status is about an earlier spec.
 	isOutdated bool
 	// isRolling is set while a rollout waits for its new pods.
@@ -143,6 +145,7 @@ func (g *gatherer) view(ctx context.Context, namespace, name string, now time.Ti
 	g.addBinding(ctx, v, a)
 	profiles, unreadable := g.profiles(ctx, a)
 	v.Sources, v.NextStarts = sourcesOf(a, profiles), nextStarts(a.Spec.Schedules, now)
+	g.addMissingRequests(ctx, v, a, w, profiles)
 	v.addZero(a, profiles, now)
 	v.addProjection(a, profiles, unreadable, now)
 	return v, ctx.Err()
