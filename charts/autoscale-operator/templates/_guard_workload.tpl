@@ -187,11 +187,20 @@ variables:
     {{ .changes }} ?
     ", which is " + ({{ .old }} == 0 ? "idle at 0" : string({{ .old }})) + " and would " + ({{ .new }} < 0 ? "be removed" : "become " + string({{ .new }})) :
     ": it stays " + ({{ .old }} == 0 ? "idle " : "") + "at " + string({{ .old }}) + ", and the rest was applied"
+{{- /* Once the count has been put back, only the record has a higher request. A dry run usually leaves the record of an earlier update. */}}
+- name: requested
+  expression: >-
+    {{- if .preserves }}
+    !({{ .changes }}) && {{ .newRecord }}.matches("^[0-9]{1,10}$") &&
+    (!request.?dryRun.orValue(false) || {{ .isJustRecorded }}) ? int({{ .newRecord }}) :
+    {{- end }}
+    int({{ .new }})
+{{- /* Someone who raises the count needs the capacity. A lower count is more likely an outdated manifest's. */}}
 - name: command
   expression: >-
-    {{ .old }} == 0 ? "To wake it by hand, run: " + {{ .scaleCommand }} + "1" :
+    {{ .old }} == 0 ? "To wake it by hand, run: " + {{ .scaleCommand }} + string(variables.requested > 1 ? variables.requested : 1) :
     !({{ .changes }}) && {{ .newRecord }} == "" && {{ .zeroIsNoStop }} ? "If you meant to stop it until someone scales it up again, run: " + {{ .scaleCommand }} + "0" :
-    {{ include "autoscale-operator.guard.howToScale" . }} + string({{ .old }})
+    {{ include "autoscale-operator.guard.howToScale" . }} + string(variables.requested > {{ .old }} ? variables.requested : {{ .old }})
 validations:
 - expression: "false"
   reason: Forbidden

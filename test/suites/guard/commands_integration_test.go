@@ -74,7 +74,7 @@ func testCommands(t *testing.T, e *env.Env) {
 		needsMutation bool
 		want          int32
 	}{
-		"wake an idle workload":        {state: idle, request: deploy(2), needsMutation: true, want: 1},
+		"wake an idle workload":        {state: idle, request: deploy(2), needsMutation: true, want: 2},
 		"stop one that has just woken": {state: woken, request: deploy(0), needsMutation: true, want: 0},
 		"undo a stop":                  {state: running, request: deploy(0), want: 5},
 		"undo a start during a pause":  {state: pausedAtZero, request: deploy(2), want: 0},
@@ -117,7 +117,7 @@ func testCommands(t *testing.T, e *env.Env) {
 		r.awaitGuard(true)
 		return r, a
 	}
-	for want, request := range map[int32]request{8: scale(8), 5: deploy(2)} {
+	for want, request := range map[int32]request{8: scale(8), 5: deploy(2), 12: deploy(12)} {
 		t.Run("pause for a while at a count that deploys keep, after "+request.name, func(t *testing.T) {
 			r, a := held(t)
 			r.run(r.commands(request)[0])

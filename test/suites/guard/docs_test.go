@@ -40,7 +40,7 @@ func (o outcome) describe(before state) string {
 	switch {
 	case o.rejection != "":
 		return "rejected"
-	case o.warning == changes, o.warning == changesIdle, o.warning == interrupts:
+	case o.warning == changes, o.warning == changesUp, o.warning == changesIdle, o.warning == interrupts:
 		text = fmt.Sprintf("**%d** until restored", o.count)
 	case o.count != before.count:
 		text = fmt.Sprintf("**%d**", o.count)

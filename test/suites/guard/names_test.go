@@ -70,7 +70,7 @@ var nameRows = []row{
 	always(running.amongSimilarNames(), deploy(0).with(serverSide), is(0).warned(stops)),
 	always(running.amongSimilarNames(), createHPA("old"), noHPA),
 	always(running.inSecondGuard(), scale(8), is(5).rejected(noScaling)),
-	{running.inSecondGuard(), deploy(8).with(serverSide), is(5).recorded("8").warned(kept), is(8).warned(changes)},
+	{running.inSecondGuard(), deploy(8).with(serverSide), is(5).recorded("8").warned(keptBelow), is(8).warned(changesUp)},
 	always(keptForHPA, createHPA("first-2"), is(5).warned(secondHPA)),
 	always(running, scale(8).bySimilarIdentity(), is(5).rejected(noScaling)),
 }

@@ -1,6 +1,7 @@
 package guard
 
 import (
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -62,18 +63,20 @@ const (
 	holds    = "AutoScaler scaler holds the replica count of {workload}"
 	leaveOut = ". Leave {field} out of what you apply. "
 	byHand   = "To scale by hand, pause it first: " + pauseAt
-	toWake   = "To wake it by hand, run: " + scaleTo + "1"
+	toWake   = "To wake it by hand, run: " + scaleTo
 	toUndo   = "If that is a mistake, leave {field} out of what you apply, as docs/tasks/remove-replicas.md describes. To restore the count after the update, run: " + scaleTo + "{old}"
 
 	leaveOutSafely = ". Leave {field} out of what you apply, as docs/tasks/remove-replicas.md describes. "
 
 	kept        = holds + ": it stays at {old}, and the rest was applied" + leaveOut + byHand + "{old}"
-	keptIdle    = holds + ": it stays idle at 0, and the rest was applied" + leaveOut + toWake
+	keptBelow   = holds + ": it stays at {old}, and the rest was applied" + leaveOut + byHand + "{record}"
+	keptIdle    = holds + ": it stays idle at 0, and the rest was applied" + leaveOut + toWake + "{record}"
 	keptRunning = holds + ": it stays at {old}, and the rest was applied" + leaveOut + "If you meant to stop it until someone scales it up again, run: " + scaleTo + "0"
 	keptPaused  = "The AutoScaler of {workload} is paused: the replica count stays at {old}, and the rest was applied" + leaveOut +
 		"To change the count until the pause ends, run this with yours: " + scaleTo + "{old}"
 	changes     = holds + ", which is {old} and would become {new}" + leaveOutSafely + byHand + "{old}"
-	changesIdle = holds + ", which is idle at 0 and would become {new}" + leaveOutSafely + toWake
+	changesUp   = holds + ", which is {old} and would become {new}" + leaveOutSafely + byHand + "{new}"
+	changesIdle = holds + ", which is idle at 0 and would become {new}" + leaveOutSafely + toWake + "{new}"
 	stops       = "This update stops {workload}, and AutoScaler scaler does not start it again. " + toUndo
 	interrupts  = "This update removes the pods of {workload}, but AutoScaler scaler starts new ones if there is work" + leaveOutSafely + "To keep it at 0 for now, run: " + pauseAt + "0"
 	lowers      = "This update lowers the replica count of {workload} from {old} to {new} while its AutoScaler is paused or waiting. " + toUndo
@@ -119,7 +122,7 @@ type row struct {
 var documented = []row{
 	{running, deploy(noCount), is(5), is(5)},
 	{running, deploy(2), is(5).warned(kept), is(2).warned(changes)},
-	{running, deploy(8), is(5).recorded("8").warned(kept), is(8).warned(changes)},
+	{running, deploy(8), is(5).recorded("8").warned(keptBelow), is(8).warned(changesUp)},
 	{running, deploy(0), is(0).warned(stops), is(0).warned(stops)},
 	{running, removeCount, is(5), is(1).warned(changes)},
 	{running, scale(8), is(5).rejected(noScaling), is(5).rejected(noScaling)},
@@ -149,9 +152,10 @@ var documented = []row{
 // details are the rows that would only lengthen the manual.
 var details = []row{
 	{idle, deploy(noCount), is(0), is(0)},
+	{idle, deploy(2).dryRun(), is(0).warned(strings.Replace(keptIdle, "{record}", "1", 1)), is(2).warned(changesIdle)},
 	{idle, removeCount, is(0), is(1).warned(changesIdle)},
 	{woken, scale(0), is(0), is(0)},
-	{woken, deploy(8), is(5).recorded("8").warned(kept), is(8).warned(changes)},
+	{woken, deploy(8), is(5).recorded("8").warned(keptBelow), is(8).warned(changesUp)},
 	{ignoresZero, scale(0), is(0), is(0)},
 	{listedAsIdle, deploy(0), is(5).warned(keptRunning), is(0).warned(interrupts)},
 	{listedAsRunning, deploy(2), is(2), is(2)},
@@ -166,24 +170,24 @@ var details = []row{
 
 	// Repeated deploys, and the life of the record.
 	{running, deploy(2).then(deploy(2)), is(5).warned(kept), is(2)},
-	{running, deploy(8).then(deploy(8)), is(5).recorded("8").warned(kept), is(8)},
-	{running, deploy(8).then(deploy(9)), is(5).recorded("9").warned(kept), nil},
+	{running, deploy(8).then(deploy(8)), is(5).recorded("8").warned(keptBelow), is(8)},
+	{running, deploy(8).then(deploy(9)), is(5).recorded("9").warned(keptBelow), nil},
 	{running, deploy(8).then(deploy(2)), is(5).warned(kept), nil},
 	{running, deploy(8).then(deploy(0)), is(0).warned(stops), nil},
 	{running, deploy(8).then(deploy(noCount)).with(serverSide, clientSide), is(5), nil},
 	{running, deploy(8).then(restart), is(5).recorded("8"), is(8)},
-	{running, deploy(8).with(terraform), is(5).warned(kept), is(8).warned(changes)},
+	{running, deploy(8).with(terraform), is(5).warned(kept), is(8).warned(changesUp)},
 	{running, exported(2), is(5).warned(kept), nil},
 	{running, exported(noCount), is(5), nil},
 	{running, deploy(8).then(exported(8).dryRun()), is(5).recorded("8").warned(kept), nil},
 
 	// A dry run shows no difference, except to Flux for a count that it has to send.
 	{running, deploy(2).dryRun(), is(5).warned(kept), is(2).warned(changes)},
-	{running, deploy(8).dryRun(), is(5).warned(kept), is(8).warned(changes)},
+	{running, deploy(8).dryRun(), is(5).warned(kept), is(8).warned(changesUp)},
 	{running, deploy(8).then(deploy(2).dryRun()), is(5).recorded("8").warned(kept), nil},
 	{running, deploy(2).dryRun().with(flux, fluxHelm), is(5).warned(kept), nil},
-	{running, deploy(8).dryRun().with(flux, fluxHelm), is(5).recorded("8").warned(kept), nil},
-	{running, deploy(8).then(deploy(9).dryRun()).with(flux, fluxHelm), is(5).recorded("9").warned(kept), nil},
+	{running, deploy(8).dryRun().with(flux, fluxHelm), is(5).recorded("8").warned(keptBelow), nil},
+	{running, deploy(8).then(deploy(9).dryRun()).with(flux, fluxHelm), is(5).recorded("9").warned(keptBelow), nil},
 	{running, deploy(5).then(deploy(8).dryRun()).with(flux, fluxHelm), is(5).warned(kept), nil},
 
 	{running, createHPA("new").with(helm3), is(5).rejected(noChartHPA), is(5).rejected(noChartHPA)},

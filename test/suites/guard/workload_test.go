@@ -278,11 +278,11 @@ func (w *subject) scale(count int32, fieldManager string) response {
 }
 
 // fill completes a message of the table.
-func (w *subject) fill(message string, count int32) string {
+func (w *subject) fill(message string, want outcome) string {
 	return strings.NewReplacer(
 		"{workload}", w.kind.Kind+" "+w.namespace()+"/web", "{namespace}", w.namespace(), "{resource}", w.kind.GroupResource().String(),
-		"{field}", strings.TrimPrefix(w.kind.ReplicasField(), "spec."), "{old}", strconv.Itoa(int(w.state.count)), "{new}", strconv.Itoa(int(count)),
-		"{kind}", w.sentKind,
+		"{field}", strings.TrimPrefix(w.kind.ReplicasField(), "spec."), "{old}", strconv.Itoa(int(w.state.count)), "{new}", strconv.Itoa(int(want.count)),
+		"{record}", want.record, "{kind}", w.sentKind,
 	).Replace(message)
 }
 
@@ -292,7 +292,7 @@ func (w *subject) check(r request, want outcome) {
 	if got.object == nil {
 		got.object = w.get(w.kind)
 	}
-	want.warning, want.rejection = w.fill(want.warning, want.count), w.fill(want.rejection, want.count)
+	want.warning, want.rejection = w.fill(want.warning, want), w.fill(want.rejection, want)
 	annotations := got.object.GetAnnotations()
 	assert.Equal(w, want, outcome{
 		count: kinds.Replicas(w.kind, got.object), record: annotations[recordAnnotation], warning: strings.Join(got.warnings, "\n"), rejection: got.rejection,

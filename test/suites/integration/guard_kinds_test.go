@@ -426,7 +426,7 @@ func testPreservedCounts(t *testing.T) {
 		_, command, found := strings.Cut(u.Warnings()[0], "To wake it by hand, run: kubectl ")
 		require.True(t, found)
 		g.mustKubectl(strings.Fields(command)...)
-		assert.Equal(t, int32(1), g.count())
+		assert.Equal(t, int32(2), g.count())
 	})
 
 	t.Run("is not misled by another field with the count's name", func(t *testing.T) {

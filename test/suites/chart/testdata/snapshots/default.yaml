@@ -1324,9 +1324,16 @@ spec:
       + "at " + string(oldObject.?spec.?replicas.orValue(1)) + ", and the rest was
       applied"'
     name: outcome
+  - expression: '!(object.?spec.?replicas.orValue(1) != oldObject.?spec.?replicas.orValue(1))
+      && object.metadata.?annotations[?"autoscale.example.com/suppressed-replicas"].orValue("").matches("^[0-9]{1,10}$")
+      && (!request.?dryRun.orValue(false) || object.metadata.?annotations[?"autoscale.example.com/suppressed-update"].orValue("").endsWith("
+      " + oldObject.metadata.resourceVersion)) ? int(object.metadata.?annotations[?"autoscale.example.com/suppressed-replicas"].orValue(""))
+      : int(object.?spec.?replicas.orValue(1))'
+    name: requested
   - expression: 'oldObject.?spec.?replicas.orValue(1) == 0 ? "To wake it by hand,
       run: " + "kubectl -n " + request.namespace + " scale deployments.apps/" + request.name
-      + " --replicas=" + "1" : !(object.?spec.?replicas.orValue(1) != oldObject.?spec.?replicas.orValue(1))
+      + " --replicas=" + string(variables.requested > 1 ? variables.requested : 1)
+      : !(object.?spec.?replicas.orValue(1) != oldObject.?spec.?replicas.orValue(1))
       && object.metadata.?annotations[?"autoscale.example.com/suppressed-replicas"].orValue("")
       == "" && (params.spec.held.split("/" + request.name + "@ignoreZero/", 2).size()
       == 2 || params.spec.held.split("/" + request.name + "@woken/", 2).size() ==
@@ -1334,7 +1341,8 @@ spec:
       "If you meant to stop it until someone scales it up again, run: " + "kubectl
       -n " + request.namespace + " scale deployments.apps/" + request.name + " --replicas="
       + "0" : "To scale by hand, pause it first: kubectl autoscaler pause " + variables.holder
-      + " -n " + request.namespace + " --for 2h --replicas " + string(oldObject.?spec.?replicas.orValue(1))'
+      + " -n " + request.namespace + " --for 2h --replicas " + string(variables.requested
+      > oldObject.?spec.?replicas.orValue(1) ? variables.requested : oldObject.?spec.?replicas.orValue(1))'
     name: command
 ---
 apiVersion: admissionregistration.k8s.io/v1
