@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	yamlv3 "go.yaml.in/yaml/v3"
@@ -67,12 +68,14 @@ func describe(values, constraints []byte) (schema []byte, table string, err erro
 	if err := yaml.UnmarshalStrict(constraints, &s); err != nil {
 		return nil, "", err
 	}
+	closeObjects(s)
+	definitions, _ := s["definitions"].(map[string]any)
+	allowNulls(s, definitions, document.Content[0])
 	var rows strings.Builder
 	rows.WriteString("| value | default | meaning |\n|---|---|---|\n")
 	if err := describeKeys(&rows, s, document.Content[0], ""); err != nil {
 		return nil, "", err
 	}
-	closeObjects(s)
 	schema, err = json.MarshalIndent(s, "", "  ")
 	return append(schema, '\n'), rows.String(), err
 }
@@ -120,6 +123,43 @@ func describeKeys(rows *strings.Builder, schema map[string]any, section *yamlv3.
 		property["description"] = meaning
 	}
 	return nil
+}
+
+// allowNulls lets the keys of a section be null, unless they are required. Helm removes a null before it checks the
+// schema only if it replaces a default, and the next upgrade with --reuse-values no longer has that default.
+func allowNulls(schema, definitions map[string]any, section *yamlv3.Node) {
+	properties, _ := schema["properties"].(map[string]any)
+	required, _ := schema["required"].([]any)
+	for i := 0; i < len(section.Content); i += 2 {
+		key, value := section.Content[i].Value, section.Content[i+1]
+		property, found := properties[key].(map[string]any)
+		if !found {
+			continue
+		}
+		if ref, ok := property["$ref"].(string); ok {
+			property, _ = definitions[strings.TrimPrefix(ref, "#/definitions/")].(map[string]any)
+		}
+		if !slices.Contains(required, any(key)) {
+			allowNull(property)
+		}
+		if value.Kind == yamlv3.MappingNode {
+			allowNulls(property, definitions, value)
+		}
+	}
+}
+
+func allowNull(schema map[string]any) {
+	switch types := schema["type"].(type) {
+	case string:
+		schema["type"] = []any{types, "null"}
+	case []any:
+		if !slices.Contains(types, "null") {
+			schema["type"] = append(types, "null")
+		}
+	}
+	if values, ok := schema["enum"].([]any); ok && !slices.Contains(values, nil) {
+		schema["enum"] = append(values, nil)
+	}
 }
 
 // defaultOf formats a default value for the table.

@@ -61,6 +61,7 @@ they can ask for a sidecar, with which it never ends, or name a container that i
 
 {{- define "autoscale-operator.image" -}}
 {{- $image := .Values.image -}}
+{{- $_ := required "image.repository is null or blank. Set it, or leave it out of your values to get the default" $image.repository -}}
 {{- if $image.digest -}}
 {{ $image.repository }}@{{ $image.digest }}
 {{- else -}}

@@ -1,3 +1,4 @@
+{{- include "autoscale-operator.resolveBlanks" . -}}
 {{- if eq .Values.certificates.mode "cert-manager" }}
 {{- /* The lookup finds nothing in helm template, which knows no cluster. With --dry-run=server it works, but Helm 3's template
 still has the default capabilities, which name no kinds. A parent chart may bring cert-manager along. */}}

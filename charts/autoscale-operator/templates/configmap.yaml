@@ -1,3 +1,4 @@
+{{- include "autoscale-operator.resolveBlanks" . -}}
 apiVersion: v1
 kind: ConfigMap
 metadata:

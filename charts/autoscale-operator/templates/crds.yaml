@@ -1,3 +1,4 @@
+{{- include "autoscale-operator.resolveBlanks" . -}}
 {{- /* CRDs are templates so that an upgrade of the release upgrades them: Helm never updates
 the folder crds/ of a chart. make generate writes the files. */ -}}
 {{- if .Values.crds.enabled }}

@@ -1,3 +1,4 @@
+{{- include "autoscale-operator.resolveBlanks" . -}}
 {{- include "autoscale-operator.refuseValues" . }}
 {{- include "autoscale-operator.refuseOverlap" . }}
 {{- include "autoscale-operator.refuseMissingNamespaces" . }}

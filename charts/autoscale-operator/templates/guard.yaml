@@ -1,3 +1,4 @@
+{{- include "autoscale-operator.resolveBlanks" . -}}
 {{- /*
 The guard: admission policies, evaluated by the API server itself, that keep the replica
 count of a held workload for its holder. The policies' parameters are the ScaleGuards of

@@ -1,3 +1,4 @@
+{{- include "autoscale-operator.resolveBlanks" . -}}
 {{- /* The profiles of files/metricprofiles.yaml (docs/tasks/metric-profiles.md#profiles-of-the-chart).
 
 Hooks write them, because hooks run after the release's CRDs and webhook configurations are in

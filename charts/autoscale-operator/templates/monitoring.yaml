@@ -1,3 +1,4 @@
+{{- include "autoscale-operator.resolveBlanks" . -}}
 {{- $name := include "autoscale-operator.fullname" . }}
 {{- if and .Values.metrics.enabled .Values.metrics.serviceMonitor.enabled }}
 apiVersion: monitoring.coreos.com/v1
@@ -99,8 +100,9 @@ spec:
   {{- end }}
   {{- $managers := list }}
   {{- range .Values.metrics.prometheusRule.ignoreStopsBy }}{{ $managers = append $managers (regexQuoteMeta .) }}{{ end }}
+  {{- $runbookURL := required "metrics.prometheusRule.runbookURL is null or blank. Set it, or leave it out of your values to get the default" .Values.metrics.prometheusRule.runbookURL }}
   {{- /* As text: the braces in it are Prometheus' own. */}}
-  {{- .Files.Get "files/alerts.yaml" | replace "7 * 86400" $late | replace "RUNBOOK_URL" .Values.metrics.prometheusRule.runbookURL | replace `{manager=~""}` (printf "{manager=~%q}" (join "|" $managers)) | nindent 2 }}
+  {{- .Files.Get "files/alerts.yaml" | replace "7 * 86400" $late | replace "RUNBOOK_URL" $runbookURL | replace `{manager=~""}` (printf "{manager=~%q}" (join "|" $managers)) | nindent 2 }}
 {{- end }}
 {{- if and .Values.metrics.enabled .Values.metrics.dashboard.enabled }}
 ---

@@ -1,3 +1,4 @@
+{{- include "autoscale-operator.resolveBlanks" . -}}
 {{- if .Values.networkPolicy.enabled }}
 {{- /* A rule without ports is for all of them. */}}
 {{- if not .Values.networkPolicy.apiServerPorts }}

@@ -1,3 +1,4 @@
+{{- include "autoscale-operator.resolveBlanks" . -}}
 {{- /* With one replica a budget would only stop drains. */ -}}
 {{- if and .Values.podDisruptionBudget.enabled (gt (int .Values.replicaCount) 1) }}
 apiVersion: policy/v1
@@ -8,8 +9,7 @@ metadata:
   labels:
     {{- include "autoscale-operator.labels" . | nindent 4 }}
 spec:
-  {{- /* A budget without a number allows no eviction. */}}
-  maxUnavailable: {{ .Values.podDisruptionBudget.maxUnavailable | default 1 }}
+  maxUnavailable: {{ .Values.podDisruptionBudget.maxUnavailable }}
   # A replica that is not ready protects nothing.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:

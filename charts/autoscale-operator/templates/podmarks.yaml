@@ -1,3 +1,4 @@
+{{- include "autoscale-operator.resolveBlanks" . -}}
 {{- /*
 RBAC cannot limit patch on pods to a field, and the right would let the operator change an image. This
 policy leaves it two annotations. It applies only to the operator's own requests, so it can fail closed,

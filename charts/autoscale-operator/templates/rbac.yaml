@@ -1,3 +1,4 @@
+{{- include "autoscale-operator.resolveBlanks" . -}}
 {{- $name := include "autoscale-operator.fullname" . }}
 {{- if .Values.serviceAccount.create }}
 apiVersion: v1

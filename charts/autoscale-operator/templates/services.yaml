@@ -1,3 +1,4 @@
+{{- include "autoscale-operator.resolveBlanks" . -}}
 {{- $name := include "autoscale-operator.fullname" . -}}
 apiVersion: v1
 kind: Service

@@ -1,3 +1,4 @@
+{{- include "autoscale-operator.resolveBlanks" . -}}
 # The API server evaluates matchConditions itself. So with the operator down, deletions, pauses and
 # updates of metadata or status still pass. No label exempts a namespace or an object: anybody
 # who may set it could turn admission off.

@@ -1,3 +1,4 @@
+{{- include "autoscale-operator.resolveBlanks" . -}}
 {{- /* helm test: a dry run of an AutoScaler with an invalid schedule must be
 refused, by the webhook. Its account may create AutoScalers, and nothing else. The pod of a
 test that failed stays until the next one: with hook-failed, Helm 3 would delete it before

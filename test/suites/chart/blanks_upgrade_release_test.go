@@ -1,0 +1,105 @@
+//go:build integration && release
+
+package chart
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"example.com/platform/autoscale-operator/test/env/binaries"
+	"example.com/platform/autoscale-operator/test/env/cluster"
+	"example.com/platform/autoscale-operator/test/env/helm"
+	"example.com/platform/autoscale-operator/test/env/release"
+)
+
+// namespacedRelease watches only its own namespace, which has the name of the release.
+type namespacedRelease struct {
+	*testing.T
+	helm *helm.CLI
+	name string
+}
+
+// deploy installs or upgrades the release, and returns its notes.
+func (r namespacedRelease) deploy(dir, values string, flags ...string) string {
+	r.Helper()
+	args := []string{"upgrade", "--install", r.name, dir, "--namespace=" + r.name, "--values=-",
+		"--set=certificates.mode=generated,fullnameOverride=" + r.name + ",watchNamespaces={" + r.name + "}"}
+	output, err := r.helm.RunWithInput(r.Context(), values, append(args, flags...)...)
+	require.NoError(r, err)
+	return output
+}
+
+// Version 0.6.3 is the last in which every blank switch counted as false.
+func TestUpgradeWithBlankValues(t *testing.T) {
+	old := release.V063.Chart(t)
+	for _, version := range []binaries.Tool{binaries.Helm3, binaries.Helm4} {
+		t.Run(string(version), func(t *testing.T) {
+			c, err := cluster.Start(t.Context(), cluster.Options{Dir: filepath.Join(t.TempDir(), "cluster"), Progress: os.Stderr})
+			require.NoError(t, err)
+			t.Cleanup(func() { assert.NoError(t, c.Stop()) })
+			admin, err := client.New(c.Config(), client.Options{})
+			require.NoError(t, err)
+			newRelease := func(t *testing.T, name string) namespacedRelease {
+				t.Helper()
+				require.NoError(t, admin.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}))
+				return namespacedRelease{T: t, helm: helm.New(t, version, c.Kubeconfig()), name: name}
+			}
+			hasClusterRole := func(t *testing.T, name string) bool {
+				t.Helper()
+				err := admin.Get(t.Context(), client.ObjectKey{Name: name}, &rbacv1.ClusterRole{})
+				require.NoError(t, client.IgnoreNotFound(err))
+				return !apierrors.IsNotFound(err)
+			}
+
+			first := newRelease(t, "first")
+			const blanks = "{rbac: {create: }, crds: {keep: }, guard: {enabled: }, podDisruptionBudget: {enabled: }, resources: {limits: {memory: }}}"
+			first.deploy(old, blanks)
+			require.False(t, hasClusterRole(t, "first"))
+			assert.NotContains(t, first.deploy(chartDir, "", "--reuse-values"), "WARNING")
+			assert.True(t, hasClusterRole(t, "first"), "the roles come back")
+			assert.NotContains(t, first.deploy(chartDir, blanks), "WARNING")
+			assert.True(t, hasClusterRole(t, "first"), "the roles stay")
+
+			for name, role := range map[string]string{"same-names": "same-names", "other-names": "mine"} {
+				t.Run("keeps another release's CRDs, and its own account and roles with "+name, func(t *testing.T) {
+					r := newRelease(t, name)
+					for _, object := range []client.Object{
+						&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: name, Name: "mine"}},
+						&rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: role}},
+						&rbacv1.ClusterRoleBinding{
+							ObjectMeta: metav1.ObjectMeta{Name: role},
+							RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: role},
+							Subjects:   []rbacv1.Subject{{Kind: "ServiceAccount", Namespace: name, Name: "mine"}},
+						},
+					} {
+						require.NoError(t, admin.Create(t.Context(), object))
+					}
+					const values = "{serviceAccount: {create: , name: mine}, rbac: {create: , aggregate: }, crds: {enabled: }}"
+					r.deploy(old, values)
+					for _, notes := range []string{r.deploy(chartDir, "", "--reuse-values"), r.deploy(chartDir, "", "--reuse-values"), r.deploy(chartDir, values)} {
+						for _, blank := range []string{"serviceAccount.create", "rbac.create", "rbac.aggregate", "crds.enabled"} {
+							assert.Contains(t, notes, "WARNING: "+blank+" is null or blank")
+						}
+					}
+					assert.False(t, hasClusterRole(t, name+"-namespaced"))
+					assert.False(t, hasClusterRole(t, name+"-edit"))
+				})
+			}
+
+			_, err = first.helm.Run(t.Context(), "uninstall", first.name, "--namespace="+first.name, "--wait")
+			require.NoError(t, err)
+			crd := objectOf(t, "{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition}")
+			require.NoError(t, admin.Get(t.Context(), client.ObjectKey{Name: "autoscalers.autoscale.example.com"}, crd))
+			assert.Nil(t, crd.GetDeletionTimestamp(), "a blank crds.keep keeps the CRDs")
+		})
+	}
+}
