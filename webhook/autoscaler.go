@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
@@ -225,7 +226,7 @@ func (v *AutoScalerValidator) respond(ctx context.Context, a *v1alpha1.AutoScale
 	case errors.As(err, &taken):
 		return nil, taken.error
 	case err != nil:
-		logFailure(ctx, err, "an AutoScaler could not be validated")
+		log.FromContext(ctx).Error(err, "an AutoScaler could not be validated")
 		return nil, apierrors.NewInternalError(errors.New("the operator could not read other objects or write the ScaleBinding; try again, or see its log"))
 	case len(r.errs) > 0:
 		return r.warnings, invalidError("AutoScaler", a.Name, r.errs)

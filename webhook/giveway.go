@@ -18,11 +18,14 @@ import (
 const (
 	// minStalled is the smallest number of requests that can be a stall.
 	minStalled = 2
-	// quietPeriod is how long no request may finish before the API server is probed.
-	quietPeriod = 250 * time.Millisecond
-	// probeTimeout is how long the probe may wait for a seat. Other clients wait as long, but a longer stall
-	// has more time to end by itself, which spares the clients that do not retry.
-	probeTimeout = time.Second
+	// checkInterval is how long requests may take before the API server is probed, and the time between two
+	// rounds of giving way.
+	checkInterval = 250 * time.Millisecond
+	// probePatience is how long the probe may wait for a seat. Other clients wait as long, but meanwhile the stall
+	// can end by itself, which spares the clients that do not retry.
+	probePatience = time.Second
+	// maxProbeTime ends a probe whose connection hangs.
+	maxProbeTime = 5 * time.Second
 	// retryAfterSeconds is when client-go sends a request again.
 	retryAfterSeconds = 1
 
@@ -37,8 +40,8 @@ var errGaveWay = apierrors.NewTooManyRequests(
 // level while it is in admission, and the operator's own requests need a seat too. Service accounts share one
 // level, so a deploy tool's burst can take every seat and then wait for the operator.
 //
-// When several requests make no progress, and a trivial request does not get through either, the younger half
-// gives way: it is rejected with a 429, which frees its seats.
+// When several requests are slow, and a trivial request does not get through either, half of them give way: they
+// are rejected with a 429, which frees their seats.
 type StallBreaker struct {
 	// probe sends a request that takes long only if it has to wait for a seat.
 	probe func(context.Context)
@@ -46,15 +49,14 @@ type StallBreaker struct {
 
 	mu sync.Mutex
 	// seats are those of the requests in admission, oldest first.
-	seats []*seat
-	// progressed is when a request last finished, or the first one arrived.
-	progressed time.Time
-	watching   bool
+	seats    []*seat
+	watching bool
 }
 
 // seat is a request in admission.
 type seat struct {
 	breaker *StallBreaker
+	taken   time.Time
 	// giveWay cancels the request. It is nil once that has happened, or must not happen any more.
 	giveWay context.CancelCauseFunc
 }
@@ -75,19 +77,16 @@ func (b *StallBreaker) enter(ctx context.Context) (context.Context, func()) {
 		return ctx, func() {}
 	}
 	cancelable, cancel := context.WithCancelCause(ctx)
-	s := &seat{breaker: b, giveWay: cancel}
+	s := &seat{breaker: b, taken: b.clock.Now(), giveWay: cancel}
 
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if len(b.seats) == 0 {
-		b.progressed = b.clock.Now()
-	}
 	b.seats = append(b.seats, s)
 	if len(b.seats) >= minStalled && !b.watching {
 		b.watching = true
 		go b.watch(context.WithoutCancel(ctx))
 	}
-	return context.WithValue(cancelable, seatKey{}, s), func() {
+	return context.WithValue(withQuietLog(cancelable), seatKey{}, s), func() {
 		b.leave(s)
 		cancel(nil)
 	}
@@ -97,7 +96,6 @@ func (b *StallBreaker) leave(s *seat) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.seats = slices.DeleteFunc(b.seats, func(other *seat) bool { return other == s })
-	b.progressed = b.clock.Now()
 }
 
 // keepSeat exempts a request from giving way, unless it already has.
@@ -115,57 +113,52 @@ func gaveWay(ctx context.Context) bool { return errors.Is(context.Cause(ctx), er
 // watch runs while there are enough requests for a stall.
 func (b *StallBreaker) watch(ctx context.Context) {
 	for {
-		since, crowded := b.lastProgress()
-		if !crowded {
+		<-b.clock.After(checkInterval)
+		slow, watching := b.inspect()
+		if !watching {
 			return
 		}
-		if wait := quietPeriod - b.clock.Since(since); wait > 0 {
-			<-b.clock.After(wait)
-			continue
+		if slow {
+			b.relieve(ctx)
 		}
-		if b.isQueued(ctx) {
-			b.turnAwayYoungerHalf(since)
-		}
-		<-b.clock.After(quietPeriod)
 	}
 }
 
-// lastProgress ends the watch if too few requests are left.
-func (b *StallBreaker) lastProgress() (since time.Time, crowded bool) {
+// inspect reports whether several requests are slow, and ends the watch if too few are left. It does not ask whether
+// others finish meanwhile, because a single free seat lets some finish while the rest time out.
+func (b *StallBreaker) inspect() (slow, watching bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.watching = len(b.seats) >= minStalled
-	return b.progressed, b.watching
+	return b.watching && b.clock.Since(b.seats[minStalled-1].taken) >= checkInterval, b.watching
 }
 
-// isQueued tells a stall from requests that are merely slow, for example because of another webhook.
-func (b *StallBreaker) isQueued(ctx context.Context) bool {
-	ctx, cancel := context.WithCancel(ctx)
+// relieve turns requests away for as long as a probe is overdue. If they are merely slow, for example because of
+// another webhook, the probe returns in time.
+func (b *StallBreaker) relieve(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, maxProbeTime)
 	defer cancel()
-	timeout := b.clock.NewTimer(probeTimeout)
-	defer timeout.Stop()
 	go func() {
 		defer cancel()
 		b.probe(ctx)
 	}()
-	select {
-	case <-ctx.Done():
-		return false
-	case <-timeout.C():
-		return true
+	for wait := probePatience; ; wait = checkInterval {
+		select {
+		case <-ctx.Done():
+			return
+		case <-b.clock.After(wait):
+			b.turnAwayOlderHalf()
+		}
 	}
 }
 
-// turnAwayYoungerHalf does nothing if a request has finished since the given time. Turning away one request at a
-// time would not be enough, because the next one of the burst can take its seat.
-func (b *StallBreaker) turnAwayYoungerHalf(since time.Time) {
+// turnAwayOlderHalf picks the older requests because the API server charges a client for a seat only when its request
+// ends. Until then the burst seems to have had less than its share, and gets the freed seats again.
+func (b *StallBreaker) turnAwayOlderHalf() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if !b.progressed.Equal(since) {
-		return
-	}
 	turnedAway := 0
-	for _, s := range slices.Backward(b.seats) {
+	for _, s := range b.seats {
 		if s.giveWay != nil && turnedAway < len(b.seats)/2 {
 			s.giveWay(errGaveWay)
 			s.giveWay = nil
@@ -175,12 +168,5 @@ func (b *StallBreaker) turnAwayYoungerHalf(since time.Time) {
 	if turnedAway > 0 {
 		log.Log.WithName("admission").Info("the API server has no free seat, so some requests are asked to retry",
 			"waiting", len(b.seats), "turnedAway", turnedAway)
-	}
-}
-
-// logFailure logs the error of a lookup, unless giving way has caused it.
-func logFailure(ctx context.Context, err error, message string) {
-	if !gaveWay(ctx) {
-		log.FromContext(ctx).Error(err, message)
 	}
 }

@@ -121,6 +121,8 @@ func (c *crowd) creation(name string, changes ...func(*v1alpha1.AutoScaler)) fun
 	}
 }
 
+func generated(a *v1alpha1.AutoScaler) { a.GenerateName = a.Name }
+
 func (c *crowd) burst(n int, changes ...func(*admissionv1.AdmissionRequest)) {
 	for i := range n {
 		c.send(c.creation(fmt.Sprint("service-", i)), changes...)
@@ -155,12 +157,12 @@ func (c *crowd) outcomes() (all string) {
 }
 
 func TestStallBreaker(t *testing.T) {
-	const firstStall = quietPeriod + probeTimeout
+	const firstStall = checkInterval + probePatience
 
-	inCrowd(t, "turns away the younger half of a stall", "write", func(c *crowd) {
+	inCrowd(t, "turns away the older half of a stall", "write", func(c *crowd) {
 		c.burst(6)
 		c.pass(firstStall)
-		assert.Equal(c, "+++---", c.outcomes())
+		assert.Equal(c, "---+++", c.outcomes())
 		var bindings v1alpha1.ScaleBindingList
 		require.NoError(c, c.stored.List(c.Context(), &bindings))
 		assert.Len(c, bindings.Items, 3)
@@ -175,7 +177,7 @@ func TestStallBreaker(t *testing.T) {
 	inCrowd(t, "goes on until one request is left", "write", func(c *crowd) {
 		c.burst(6)
 		c.pass(time.Minute)
-		assert.Equal(c, "+-----", c.outcomes())
+		assert.Equal(c, "-----+", c.outcomes())
 	})
 
 	inCrowd(t, "neither probes for a lone request nor turns it away", "write", func(c *crowd) {
@@ -187,7 +189,7 @@ func TestStallBreaker(t *testing.T) {
 
 	inCrowd(t, "does not probe for a burst that is quick", "write", func(c *crowd) {
 		c.burst(6)
-		c.pass(quietPeriod / 2)
+		c.pass(checkInterval / 2)
 		c.outcomes()
 		c.pass(time.Minute)
 		assert.Zero(c, c.probes.Load())
@@ -200,12 +202,12 @@ func TestStallBreaker(t *testing.T) {
 		assert.Equal(c, "++++++", c.outcomes())
 	})
 
-	inCrowd(t, "waits again if a request finishes during the probe", "write", func(c *crowd) {
+	inCrowd(t, "is not misled by a request that finishes meanwhile", "write", func(c *crowd) {
 		c.burst(4)
 		c.pass(firstStall / 2)
 		c.send(c.creation("quick"), dryRun)
 		c.pass(firstStall / 2)
-		assert.Equal(c, "+++++", c.outcomes())
+		assert.Equal(c, "--+++", c.outcomes())
 	})
 
 	inCrowd(t, "turns no person away", "write", func(c *crowd) {
@@ -217,7 +219,7 @@ func TestStallBreaker(t *testing.T) {
 	inCrowd(t, "turns away server-side dry runs", "read", func(c *crowd) {
 		c.burst(4, dryRun)
 		c.pass(firstStall)
-		assert.Equal(c, "++--", c.outcomes())
+		assert.Equal(c, "--++", c.outcomes())
 	})
 
 	inCrowd(t, "does not admit a request whose lookup for a warning it has canceled", "read", func(c *crowd) {
@@ -225,7 +227,7 @@ func TestStallBreaker(t *testing.T) {
 			c.send(c.creation(name, func(a *v1alpha1.AutoScaler) { a.Spec.DryRun = true }))
 		}
 		c.pass(firstStall)
-		assert.Equal(c, "+-", c.outcomes())
+		assert.Equal(c, "-+", c.outcomes())
 	})
 
 	inCrowd(t, "does not turn away a request that knows its claim is stored", "read", func(c *crowd) {
@@ -235,25 +237,25 @@ func TestStallBreaker(t *testing.T) {
 	})
 
 	inCrowd(t, "does not turn away a pause", "read", func(c *crowd) {
-		c.burst(1, dryRun)
 		c.send(func(ctx context.Context) error {
 			web := builders.MakeAutoScaler("ns", "web")
 			_, err := c.validator.ValidateUpdate(ctx, web.Obj(), web.Paused().Obj())
 			return err
 		})
+		c.burst(1, dryRun)
 		c.pass(time.Minute)
-		assert.Equal(c, "-+", c.outcomes())
+		assert.Equal(c, "+-", c.outcomes())
 	})
 
 	inCrowd(t, "does not turn away a generated name, whose claim would block its retry", "response", func(c *crowd) {
+		c.send(c.creation("web-x7k2p", generated))
 		c.burst(1)
-		c.send(c.creation("web-x7k2p", func(a *v1alpha1.AutoScaler) { a.GenerateName = "web-" }))
 		c.pass(time.Minute)
-		assert.Equal(c, "-+", c.outcomes())
+		assert.Equal(c, "+-", c.outcomes())
 	})
 
 	inCrowd(t, "admits the retry of a request that gave way after its claim", "response", func(c *crowd) {
-		c.burst(1)
+		c.send(c.creation("older", generated))
 		for range 3 {
 			c.send(c.creation("web"))
 			c.pass(2 * firstStall)
@@ -266,7 +268,7 @@ func TestStallBreaker(t *testing.T) {
 
 	inCrowd(t, "admits that retry without the permission to take over", "response", func(c *crowd) {
 		c.validator.Access = &authorizer{}
-		c.send(c.creation("older", func(a *v1alpha1.AutoScaler) { a.GenerateName = "old" }))
+		c.send(c.creation("older", generated))
 		for range 2 {
 			c.send(c.creation("web"))
 			c.pass(2 * firstStall)

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
@@ -58,7 +59,7 @@ func (v *AutoScalerValidator) targetWarnings(ctx context.Context, a *v1alpha1.Au
 	case apierrors.IsNotFound(err):
 		return append(warnings, fmt.Sprintf(warnTargetMissing, target.Describe(), a.Namespace))
 	case err != nil:
-		logFailure(ctx, err, "the workload cannot be read for warnings")
+		log.FromContext(ctx).Error(err, "the workload cannot be read for warnings")
 		return warnings
 	default:
 		return slices.Concat(warnings, sideEffectWarnings(a, w), v.countWarnings(ctx, a, w), v.terraformWarnings(ctx, a, kind))
