@@ -18,12 +18,16 @@ import (
 const (
 	// minStalled is the smallest number of requests that can be a stall.
 	minStalled = 2
-	// checkInterval is how long requests may take before the API server is probed, and the time between two
-	// rounds of giving way.
-	checkInterval = 250 * time.Millisecond
+	// slowAfter is how long requests may take before the API server is probed.
+	slowAfter = 250 * time.Millisecond
+	// checkInterval is also the time between two rounds of giving way. A burst fills six of the API server's queues,
+	// which take the freed seats in turn, so a stall can need as many rounds.
+	checkInterval = 100 * time.Millisecond
 	// probePatience is how long the probe may wait for a seat. Other clients wait as long, but meanwhile the stall
 	// can end by itself, which spares the clients that do not retry.
 	probePatience = time.Second
+	// For burstTime after a stall, a probe may only wait for slowAfter. A series of full waits would cost the Lease.
+	burstTime = 10 * time.Second
 	// maxProbeTime ends a probe whose connection hangs.
 	maxProbeTime = 5 * time.Second
 	// retryAfterSeconds is when client-go sends a request again.
@@ -51,6 +55,8 @@ type StallBreaker struct {
 	// seats are those of the requests in admission, oldest first.
 	seats    []*seat
 	watching bool
+	// lastStall is when requests last gave way. Only the watch uses it.
+	lastStall time.Time
 }
 
 // seat is a request in admission.
@@ -130,7 +136,7 @@ func (b *StallBreaker) inspect() (slow, watching bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.watching = len(b.seats) >= minStalled
-	return b.watching && b.clock.Since(b.seats[minStalled-1].taken) >= checkInterval, b.watching
+	return b.watching && b.clock.Since(b.seats[minStalled-1].taken) >= slowAfter, b.watching
 }
 
 // relieve turns requests away for as long as a probe is overdue. If they are merely slow, for example because of
@@ -142,7 +148,11 @@ func (b *StallBreaker) relieve(ctx context.Context) {
 		defer cancel()
 		b.probe(ctx)
 	}()
-	for wait := probePatience; ; wait = checkInterval {
+	patience := probePatience
+	if b.clock.Since(b.lastStall) < burstTime {
+		patience = slowAfter
+	}
+	for wait := patience; ; wait = checkInterval {
 		select {
 		case <-ctx.Done():
 			return
@@ -166,6 +176,7 @@ func (b *StallBreaker) turnAwayOlderHalf() {
 		}
 	}
 	if turnedAway > 0 {
+		b.lastStall = b.clock.Now()
 		log.Log.WithName("admission").Info("the API server has no free seat, so some requests are asked to retry",
 			"waiting", len(b.seats), "turnedAway", turnedAway)
 	}

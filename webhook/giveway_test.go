@@ -157,7 +157,9 @@ func (c *crowd) outcomes() (all string) {
 }
 
 func TestStallBreaker(t *testing.T) {
-	const firstStall = checkInterval + probePatience
+	// The third check is the first after slowAfter.
+	const firstProbe = 3 * checkInterval
+	const firstStall = firstProbe + probePatience
 
 	inCrowd(t, "turns away the older half of a stall", "write", func(c *crowd) {
 		c.burst(6)
@@ -180,6 +182,25 @@ func TestStallBreaker(t *testing.T) {
 		assert.Equal(c, "-----+", c.outcomes())
 	})
 
+	for name, tc := range map[string]struct {
+		pause time.Duration
+		want  string
+	}{
+		"gives way sooner when the same burst stalls again": {time.Second, "-+-+"},
+		"is patient again with a later burst":               {burstTime, "-+++"},
+	} {
+		inCrowd(t, name, "read", func(c *crowd) {
+			c.burst(2, dryRun)
+			c.pass(firstStall)
+			c.outcomes()
+			c.pass(tc.pause)
+			c.freed = make(chan struct{})
+			c.burst(2, dryRun)
+			c.pass(firstProbe + slowAfter)
+			assert.Equal(c, tc.want, c.outcomes())
+		})
+	}
+
 	inCrowd(t, "neither probes for a lone request nor turns it away", "write", func(c *crowd) {
 		c.burst(1)
 		c.pass(time.Minute)
@@ -189,7 +210,7 @@ func TestStallBreaker(t *testing.T) {
 
 	inCrowd(t, "does not probe for a burst that is quick", "write", func(c *crowd) {
 		c.burst(6)
-		c.pass(checkInterval / 2)
+		c.pass(slowAfter / 2)
 		c.outcomes()
 		c.pass(time.Minute)
 		assert.Zero(c, c.probes.Load())
