@@ -15,12 +15,12 @@ MAKE=${MAKE:-make}
 # CI has two lanes. The first mostly waits for API servers, so the second uses the idle time, at the lowest priority.
 ci_waiting=(demo test ownership smoke integration apiserver)
 ci_computing=(verify lint hpa days)
-release=(operator rest concurrent numbers image draw twin busy advice upgrade keda gitops node e2e race lifecycle)
+release=(operator full rest fairness concurrent numbers image draw twin busy advice upgrade keda gitops node e2e race lifecycle)
 
 # CI runs these with the tag integration. The longest come first.
 ci_packages=(./test/suites/{integration,deploytools,compat,chart,guard,docs,alerts,makefile})
 # These have a suite of their own in the release's list. The suite "rest" finds all other packages with tagged tests.
-release_packages=(./test/suites/{operator,twin,advice,upgrade,keda,gitops,e2e,race,lifecycle} ./test/env/node)
+release_packages=(./test/suites/{operator,fairness,twin,advice,upgrade,keda,gitops,e2e,race,lifecycle} ./test/env/node)
 
 # The comments with two hashes are the help.
 suite() {
@@ -28,13 +28,13 @@ suite() {
 	##@ CI (make test-ci) runs make demo, test, verify and lint, and these:
 	demo | test | verify | lint)
 		"$MAKE" "$1" ;;
-	ownership) ## A short run of the races. Their rounds have a deadline, so no other test shares this step.
-		named_tests race 'TestFC30_.*' ;;
+	ownership) ## A short run of the races, and a small burst. They have deadlines, so no other test shares this step.
+		packages_at_once=1 named_tests 'race fairness' 'TestFC30_.*' TestSmallBurst ;;
 	smoke) ## A part of test-operator: changes of leader, scaling by hand in an outage, the watches, audit, and the README.
 		named_tests operator 'TestALeaderThatCannotRenew.*' 'TestAStandbyTakesOver.*' TestManualScale \
 			TestThePluginShowsWhoOwnsAndWhy TestAuditFindings TestREADME TestEachKindOfObjectWakesItsAutoScaler ;;
 	integration) ## The reconciler, admission, the guard, the chart, the Makefile, deploy tools and compatibility.
-		go_test integration -p=2 -parallel=4 "${ci_packages[@]}" ;;
+		go_test integration -p=2 -parallel=4 -run="$(beyond_make_test "${ci_packages[@]}")" "${ci_packages[@]}" ;;
 	apiserver) ## Install, claim, guard, scale and deploy on another Kubernetes version. APISERVER=path/to/kube-apiserver
 		"${APISERVER:?must be the path of a kube-apiserver; see docs/development/testing.md}" --version
 		use_apiserver
@@ -48,8 +48,13 @@ suite() {
 	##@ A release (make test-release, or SUITES='twin busy' for a part) runs these:
 	operator) ## The binaries of the operator and the plugin, and the manual's commands, in real time.
 		go_test integration -parallel=4 ./test/suites/operator ;;
+	full) ## What CI runs in part: the gate against each release as it was built, the guard before 1.36, and a day of noise.
+		go_test integration,release -parallel=4 ./test/suites/compat
+		tags=integration,release named_tests 'guard integration' TestOnAPIServer 'TestADayOfNoisyLoad.*' ;;
 	rest) ## Every tagged test that no other suite has, such as the plugin's on Prometheus and in Chromium.
 		rest ;;
+	fairness) ## Bursts of a service account's deploy tools, and an overloaded API server.
+		long_test ./test/suites/fairness ;;
 	concurrent) ## The unit tests of concurrent packages, with the race detector.
 		concurrent ;;
 	numbers) ## The arithmetic as a 32-bit program, and vetted for arm64.
@@ -106,6 +111,8 @@ suite() {
 		benchmark perf TestSteadyFleetAgainstRelease ;;
 	bench-burst) ## The decision lag while many AutoScalers are created at once. BURST=10000
 		benchmark perf TestBurst ;;
+	bench-deploy) ## A service account's burst, compared with HPAs, and clients that do not retry. SERVICES=200 ROUNDS=5
+		benchmark fairness 'TestDeployCost|TestClientWithoutRetries' ;;
 	bench-pods) ## Scaling on CPU, compared with the HPA controller. WORKLOADS=2000, a multiple of 20
 		benchmark perf TestPods ;;
 	bench-start) ## Memory at a start and at a change of leader. START_WORKLOADS=3200, a multiple of 20; APISERVER=path
@@ -162,10 +169,18 @@ named_tests() {
 	for name in $1; do packages+=("./test/suites/$name"); done
 	shift
 	pattern=$(printf '|^%s$' "$@")
-	go_test integration -p=2 -parallel=4 -run="${pattern#|}" "${packages[@]}"
+	go_test "${tags:-integration}" -p="${packages_at_once:-2}" -parallel=4 -run="${pattern#|}" "${packages[@]}"
 	if [[ -z ${RUN:-} ]]; then
 		for name; do require_passed "$name"; done
 	fi
+}
+
+# beyond_make_test PACKAGE... prints a pattern for the tests that make test has not run: the tagged ones, except the core tests.
+beyond_make_test() {
+	local files='{{range .TestGoFiles}}{{$.Dir}}/{{.}}{{"\n"}}{{end}}{{range .XTestGoFiles}}{{$.Dir}}/{{.}}{{"\n"}}{{end}}'
+	comm -23 <("$GO" list -find -tags=integration -f "$files" "$@" | sort) <("$GO" list -find -tags= -f "$files" "$@" | sort) |
+		tr '\n' '\0' | xargs -0 grep -ohE '^func (Test|Fuzz|Example)[A-Za-z0-9_]*' | cut -d ' ' -f 2 |
+		grep -vE "$CORE_TESTS" | sed 's/.*/^&$/' | paste -s -d '|'
 }
 
 long_test() {

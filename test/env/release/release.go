@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -93,11 +94,16 @@ func (c Commit) Chart(tb testing.TB) string {
 	return c.Path(tb, "charts", "autoscale-operator")
 }
 
-// Build compiles one of the commit's binaries, such as "manager", and returns its path.
-func (c Commit) Build(tb testing.TB, name string) string {
+// Build compiles one of the commit's binaries, such as "manager", and returns its path. A binary that is built with
+// further flags never replaces the released one.
+func (c Commit) Build(tb testing.TB, name string, flags ...string) string {
 	tb.Helper()
 	path := c.Path(tb, "bin", name)
-	build := exec.CommandContext(tb.Context(), "go", "build", "-buildvcs=false", "-ldflags=-s -w", "-o", path, "./cmd/"+name)
+	if len(flags) > 0 {
+		path = c.Path(tb, "bin", "variant", name)
+	}
+	args := slices.Concat([]string{"build", "-buildvcs=false", "-ldflags=-s -w", "-o", path}, flags, []string{"./cmd/" + name})
+	build := exec.CommandContext(tb.Context(), "go", args...)
 	build.Dir, build.Env = c.Path(tb), append(os.Environ(), "GOWORK=off")
 	output, err := build.CombinedOutput()
 	require.NoError(tb, err, "building %s of %s:\n%s", name, c, output)

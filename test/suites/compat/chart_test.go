@@ -119,7 +119,7 @@ func structural(node any, definitions document) any {
 }
 
 func TestChartValues(t *testing.T) {
-	release.Each(t, func(t *testing.T, commit release.Commit) {
+	eachInThisList(t, func(t *testing.T, commit release.Commit) {
 		t.Helper()
 		// helm upgrade --reuse-values replaces the new chart's defaults with those of the old chart.
 		reusing := filepath.Join(t.TempDir(), chart.Name)

@@ -3,10 +3,12 @@
 package compat
 
 import (
+	"bytes"
 	"fmt"
 	"maps"
 	"path/filepath"
 	"slices"
+	"sync"
 	"testing"
 	"time"
 
@@ -59,12 +61,21 @@ func TestFC44_CRDs(t *testing.T) {
 // group, and the current ones. It is sent the release's manifests and variants of them. What the released
 // schema accepts, the current one must accept and return unchanged, defaults included.
 func TestCRDExceptions(t *testing.T) {
-	e := env.New(t, env.Own())
-	c, namespace := e.As(t, e.Config), e.Namespace(t)
+	var c client.Client
+	var namespace string
+	startServer := sync.OnceFunc(func() {
+		e := env.New(t, env.Own(), env.NoAuditLog())
+		c, namespace = e.As(t, e.Config), e.Namespace(t)
+	})
 	// The releases share most of their manifests, so each spec that the current schema accepts is sent to it once.
 	returned := map[string]any{}
-	release.Each(t, func(t *testing.T, commit release.Commit) {
+	eachInThisList(t, func(t *testing.T, commit release.Commit) {
 		t.Helper()
+		if hasTodaysCRDs(t, commit) {
+			t.Log("the release's CRDs are identical to the current ones")
+			return
+		}
+		startServer()
 		releasedGroup := string(commit) + "." + v1alpha1.GroupVersion.Group
 		installInGroup(t, c, commit, releasedGroup)
 		submit := func(group, kind string, spec any) (any, error) {
@@ -109,6 +120,13 @@ func TestCRDExceptions(t *testing.T) {
 		}
 		t.Logf("%d fields varied, %d objects accepted by both schemas", len(varied), accepted)
 		assert.Greater(t, accepted, 500, "too few objects were compared")
+	})
+}
+
+func hasTodaysCRDs(t *testing.T, commit release.Commit) bool {
+	t.Helper()
+	return !slices.ContainsFunc(releasedCRDs(t, commit), func(path string) bool {
+		return !bytes.Equal(readFile(t, path), readFile(t, checkout, "config", "crd", filepath.Base(path)))
 	})
 }
 
@@ -186,7 +204,7 @@ func replacements(field string, value any) []variant {
 
 // TestValidManifests sends the manifests that a release admitted to the running operator.
 func TestValidManifests(t *testing.T) {
-	e := env.New(t, env.Own(), env.Operator(), env.Guard())
+	e := env.New(t, env.Own(), env.Operator(), env.Guard(), env.NoAuditLog())
 	sent := map[string]bool{}
 	release.Each(t, func(t *testing.T, commit release.Commit) {
 		t.Helper()

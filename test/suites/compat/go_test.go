@@ -25,7 +25,8 @@ const (
 
 // Each release passed this test against the one before it, so comparing with the latest covers them all.
 func TestGoTypes(t *testing.T) {
-	old, current := load(t, release.Latest.Path(t), productPackages(t, release.Latest.Path(t))...), load(t, checkout, productPackages(t, checkout)...)
+	old := loadRelease(t, release.Latest, productPackages(t, release.Latest.Path(t))...)
+	current := load(t, checkout, nil, productPackages(t, checkout)...)
 
 	t.Run("the exported API of the latest release still compiles", func(t *testing.T) {
 		assertOnlyExceptions(t, "go", release.Latest, incompatible(old, current))
@@ -48,7 +49,7 @@ func TestGoTypes(t *testing.T) {
 	})
 
 	t.Run("the API package of the first release still compiles", func(t *testing.T) {
-		first := load(t, release.CommitC90413b.Path(t), "./api/...")
+		first := loadRelease(t, release.CommitC90413b, "./api/...")
 		assertOnlyExceptions(t, "go", release.CommitC90413b, incompatible(first, current))
 	})
 
@@ -99,10 +100,15 @@ func productPackages(t *testing.T, dir string) []string {
 	return patterns
 }
 
-func load(t *testing.T, dir string, patterns ...string) program {
+func loadRelease(t *testing.T, commit release.Commit, patterns ...string) program {
+	t.Helper()
+	return load(t, commit.Path(t), buildFlags(t, commit, patterns...), patterns...)
+}
+
+func load(t *testing.T, dir string, flags []string, patterns ...string) program {
 	t.Helper()
 	loaded, err := packages.Load(&packages.Config{
-		Context: t.Context(), Dir: dir, Env: append(os.Environ(), "GOWORK=off"), Mode: packages.LoadSyntax,
+		Context: t.Context(), Dir: dir, Env: append(os.Environ(), "GOWORK=off"), BuildFlags: flags, Mode: packages.LoadSyntax,
 	}, patterns...)
 	require.NoError(t, err)
 	require.NotEmpty(t, loaded)

@@ -21,7 +21,7 @@ import (
 
 // A new Review note holds a replacement back, so that an unchanged helm upgrade fails or deletes the AutoScaler.
 func TestPostRender(t *testing.T) {
-	released := release.Latest.Build(t, "kubectl-autoscaler")
+	released := buildLatest(t, "kubectl-autoscaler")
 
 	t.Run("of the latest release replaces every ordinary autoscaler", func(t *testing.T) {
 		for _, object := range postRendered(t, released, "testdata/ordinary.yaml") {

@@ -25,6 +25,7 @@ import (
 	"example.com/platform/autoscale-operator/test/env/chart"
 	"example.com/platform/autoscale-operator/test/env/deploy"
 	"example.com/platform/autoscale-operator/test/env/fixture"
+	"example.com/platform/autoscale-operator/test/env/list"
 )
 
 // Each tool deploys the chart with these values, prunes removed objects and waits for readiness.
@@ -255,7 +256,10 @@ func TestEachToolReleasesWhatAnAutoScalerHolds(t *testing.T) {
 		t.Skip("this test covers Helm 3 through Helm 4's --server-side=false")
 	}
 	t.Parallel()
-	versions := map[string][]env.Option{"latest": nil, chart.OldestKubernetes: {env.OldestKubernetes()}}
+	versions := map[string][]env.Option{"latest": nil}
+	if list.Release { // For the versions that cannot keep a count, CI has Kubernetes 1.30.
+		versions[chart.OldestKubernetes] = []env.Option{env.OldestKubernetes()}
+	}
 	if os.Getenv(binaries.APIServerEnv) != "" {
 		versions = map[string][]env.Option{"of " + binaries.APIServerEnv: nil}
 	}

@@ -26,12 +26,17 @@ import (
 	"example.com/platform/autoscale-operator/test/env/crds"
 	"example.com/platform/autoscale-operator/test/env/install"
 	"example.com/platform/autoscale-operator/test/env/kinds"
+	"example.com/platform/autoscale-operator/test/env/list"
 )
 
 const waitTimeout, waitInterval = time.Minute, 100 * time.Millisecond
 
 func TestOnAPIServer(t *testing.T) {
-	for name, options := range map[string][]env.Option{"from 1.36": nil, "before 1.36": {env.OldestKubernetes()}} {
+	versions := map[string][]env.Option{"from 1.36": nil}
+	if list.Release { // CI runs this table in memory, and other tests of the guard on Kubernetes 1.30.
+		versions["before 1.36"] = []env.Option{env.OldestKubernetes()}
+	}
+	for name, options := range versions {
 		t.Run(name, func(t *testing.T) {
 			e := env.New(t, append(options, env.Own(), env.Guard(), env.KeepHPACounts(), env.Webhooks(), env.TargetKinds(), env.NoAuditLog())...)
 			require.NoError(t, kinds.InstallCRDs(t.Context(), e.Config))

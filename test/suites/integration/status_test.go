@@ -20,6 +20,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/test/env/builders"
+	"example.com/platform/autoscale-operator/test/env/list"
 )
 
 func TestAStatusIsNotWrittenAtEveryPoll(t *testing.T) {
@@ -67,12 +68,16 @@ func TestAStatusIsNotWrittenAtEveryPoll(t *testing.T) {
 func TestADayOfNoisyLoadCausesAtMostOneStatusWriteInFiveMinutes(t *testing.T) {
 	normal := func(r *rand.Rand) float64 { return 0.03 * r.NormFloat64() }
 	within15Percent := func(r *rand.Rand) float64 { return 0.3*r.Float64() - 0.15 }
+	day := 3 * time.Hour
+	if list.Release {
+		day = 24 * time.Hour
+	}
 	for name, tc := range map[string]struct {
 		noise       func(*rand.Rand) float64
 		maxReplicas int32
 		length      time.Duration
 	}{
-		"with a little noise":                         {normal, 100, 24 * time.Hour},
+		"with a little noise":                         {normal, 100, day},
 		"with noise of 15 percent":                    {within15Percent, 100, 3 * time.Hour},
 		"with noise of 15 percent around the maximum": {within15Percent, 60, 3 * time.Hour},
 	} {

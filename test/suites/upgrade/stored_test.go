@@ -30,9 +30,11 @@ func storedPath(commit release.Commit) string {
 }
 
 func TestStoredObjects(t *testing.T) {
+	e := env.New(t, env.Own(), env.NoAuditLog())
+	// The releases have stored many equal objects, and each of those is opened once.
+	opened := map[string]bool{}
 	release.Each(t, func(t *testing.T, commit release.Commit) {
 		t.Helper()
-		e := env.New(t, env.Own())
 		text, err := os.ReadFile(storedPath(commit))
 		require.NoError(t, err)
 		var stored []*unstructured.Unstructured
@@ -41,6 +43,11 @@ func TestStoredObjects(t *testing.T) {
 		for _, o := range stored {
 			// docs/upgrade.md lists this field of the first release as removed.
 			unstructured.RemoveNestedField(o.Object, "status", "memory")
+			content := fmt.Sprintf("%#v", o.Object)
+			if opened[content] {
+				continue
+			}
+			opened[content] = true
 			restore(t, e.Client, o)
 
 			typed, err := env.Scheme.New(o.GroupVersionKind())
@@ -56,6 +63,7 @@ func TestStoredObjects(t *testing.T) {
 				assert.Subset(t, leaves(part, served.Object[part]), want, describe(o))
 				assert.Subset(t, unquoted(leaves(part, decoded[part])), unquoted(want), describe(o))
 			}
+			require.NoError(t, e.Client.Delete(t.Context(), served), "another release may have an object of this name")
 		}
 	})
 }

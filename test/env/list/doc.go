@@ -1,0 +1,3 @@
+// Package list tells a test which of the two lists runs it. In CI, a test leaves out its repetitions over older
+// releases, other versions and longer times. Name such a test in the suite "full" of hack/suites.sh.
+package list
