@@ -65,6 +65,7 @@ type settings struct {
 	noAudit     bool
 	frontProxy  bool
 	streaming   bool
+	smallLimits bool
 	nodes       int
 	readyDelay  time.Duration
 	root        string
@@ -105,6 +106,9 @@ func FrontProxy() Option { return func(s *settings) { s.frontProxy = true } }
 
 // StreamingLists has the API server stream lists, even in a version that does not by default.
 func StreamingLists() Option { return func(s *settings) { s.streaming = true } }
+
+// SmallLimits gives the API server a quarter of its default capacity for concurrent requests.
+func SmallLimits() Option { return func(s *settings) { s.smallLimits = true } }
 
 // NoAuditLog makes requests cheaper, for a test that calls neither Env.Requests nor Env.Writes.
 func NoAuditLog() Option { return func(s *settings) { s.noAudit = true } }
@@ -228,6 +232,7 @@ func start(ctx context.Context, s settings) (*Env, error) {
 	options := cluster.Options{Controllers: s.controllers, FrontProxy: s.frontProxy, AuditLog: !s.noAudit, Progress: os.Stderr}
 	options.ControllerFlags = strings.Fields(s.controllerFlags)
 	options.StreamingLists = s.streaming
+	options.SmallLimits = s.smallLimits
 	if s.oldest {
 		options.Emulate = chart.OldestKubernetes
 	}

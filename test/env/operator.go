@@ -37,6 +37,8 @@ type OperatorOptions struct {
 	Binary string
 	// NoWait returns before the operator is ready.
 	NoWait bool
+	// RetryRestarts makes an OperatorPod try again if a restart fails, instead of failing the test.
+	RetryRestarts bool
 }
 
 // StartOperator runs the operator's program under its own account until the test ends. The

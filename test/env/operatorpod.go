@@ -26,8 +26,9 @@ type OperatorPod struct {
 	// Endpoint is the address of its webhooks.
 	Endpoint string
 
-	spec   process.Spec
-	probes *Replica
+	spec          process.Spec
+	probes        *Replica
+	retryRestarts bool
 
 	mu sync.Mutex
 	// running is nil while the pod is down or starting.
@@ -61,7 +62,7 @@ func (e *Env) StartOperatorPod(ctx context.Context, tb testing.TB, service *webh
 	port, err := e.cluster.ReservePort()
 	require.NoError(tb, err)
 	o.Args = append(slices.Clone(o.Args), "--webhook-port="+strconv.Itoa(port))
-	p := &OperatorPod{Endpoint: webhookAddress(port)}
+	p := &OperatorPod{Endpoint: webhookAddress(port), retryRestarts: o.RetryRestarts}
 	p.spec, p.probes, err = e.operatorSpec(tb.TempDir(), o)
 	require.NoError(tb, err)
 	p.spec.StopTimeout = time.Second
@@ -114,9 +115,21 @@ func (p *OperatorPod) supervise(ctx context.Context, current *process.Process) e
 			return nil
 		case <-time.After(downtime):
 		}
-		if current, err = p.start(ctx); err != nil {
+		if current, err = p.restart(ctx); err != nil {
 			return err
 		}
+	}
+}
+
+func (p *OperatorPod) restart(ctx context.Context) (*process.Process, error) {
+	for {
+		started, err := p.start(ctx)
+		if err == nil || !p.retryRestarts || ctx.Err() != nil {
+			return started, err
+		}
+		p.mu.Lock()
+		p.history.Exits++
+		p.mu.Unlock()
 	}
 }
 

@@ -62,6 +62,8 @@ type Options struct {
 	Emulate string
 	// StreamingLists turns on the feature gate WatchList, which is off by default in Kubernetes 1.30, 1.31 and 1.33.
 	StreamingLists bool
+	// SmallLimits lets the API server handle 150 requests at once instead of 600, as in the free tier of AKS.
+	SmallLimits bool
 	// FrontProxy gives the API server the client certificate without which real extension API servers, such as
 	// metrics adapters, do not start. Kubelet implies it.
 	FrontProxy bool

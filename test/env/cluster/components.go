@@ -87,6 +87,9 @@ func (s *starter) apiServer() (process.Spec, error) {
 	if s.options.StreamingLists {
 		args = append(args, "--feature-gates=WatchList=true")
 	}
+	if s.options.SmallLimits {
+		args = append(args, "--max-requests-inflight=100", "--max-mutating-requests-inflight=50")
+	}
 	if s.options.AuditLog {
 		audit, err := s.auditFlags()
 		if err != nil {

@@ -129,7 +129,7 @@ func apply(ctx context.Context, admin *rest.Config, options Options) (*Installat
 	if err := applyEach(ctx, c, profiles); err != nil {
 		return nil, err
 	}
-	if i.Config, err = login(ctx, admin, release.Namespace, account, i.Kubeconfig); err != nil {
+	if i.Config, err = Login(ctx, admin, release.Namespace, account, i.Kubeconfig); err != nil {
 		return nil, fmt.Errorf("the operator's kubeconfig: %w", err)
 	}
 	return i, waitAuthorized(ctx, i.Config, account, objects)
@@ -223,8 +223,8 @@ func (i *Installation) adapt(rendered []*unstructured.Unstructured) (objects []*
 	return objects, account, nil
 }
 
-// login returns the client configuration of an account, and writes it to path.
-func login(ctx context.Context, admin *rest.Config, namespace, account, path string) (*rest.Config, error) {
+// Login returns the client configuration of an account, and writes it to path.
+func Login(ctx context.Context, admin *rest.Config, namespace, account, path string) (*rest.Config, error) {
 	clientset, err := kubernetes.NewForConfig(admin)
 	if err != nil {
 		return nil, err

@@ -50,7 +50,9 @@ const (
 type testEnv struct {
 	*testing.T
 	seed         uint64
-	client       client.WithWatch
+	client       client.WithWatch // the administrator's, for setup and for watching
+	deployer     client.Client    // a service account's, for the rounds
+	rejections   *env.Rejections
 	controlPlane *env.Env
 	recorder     *recorder
 	faults       *faults
@@ -68,10 +70,14 @@ type testEnv struct {
 
 func startTestEnv(t *testing.T, seed uint64) *testEnv {
 	t.Helper()
-	cp := env.New(t, env.Own(), env.Webhooks(), env.Guard(), env.TargetKinds())
+	cp := env.New(t, env.Own(), env.Webhooks(), env.Guard(), env.TargetKinds(), env.SmallLimits())
 	w := &testEnv{T: t, seed: seed, controlPlane: cp, recorder: newRecorder(), faults: newFaults(seed)}
 	var err error
 	w.client, err = client.NewWithWatch(unlimited(cp.Config), client.Options{Scheme: env.Scheme})
+	require.NoError(t, err)
+	deployer := unlimited(cp.ServiceAccount(t, "deployer").Config)
+	w.rejections = env.CountRejections(deployer)
+	w.deployer, err = client.New(deployer, client.Options{Scheme: env.Scheme})
 	require.NoError(t, err)
 	w.watchAll()
 	w.startStatefulSetController()

@@ -37,6 +37,8 @@ const (
 	roundTimeout = 4 * time.Minute
 	// maxFailures is the number of failed rounds that aborts the run.
 	maxFailures = 5
+	// The priority level has only fewSeats until minGaveWay requests have given way.
+	fewSeats, minGaveWay = 4, 20
 )
 
 type stats struct {
@@ -92,6 +94,7 @@ func (r *run) runRounds(rounds int) {
 	defer cancel(nil)
 	type job struct{ scenario, number int }
 	jobs := make(chan job)
+	unpin := sync.OnceFunc(r.controlPlane.PinSeats(r, fewSeats))
 	var workers sync.WaitGroup
 	// Unlike NumCPU, GOMAXPROCS follows the CPU limit of a container.
 	for n := range 12 * runtime.GOMAXPROCS(0) {
@@ -110,12 +113,18 @@ func (r *run) runRounds(rounds int) {
 			}
 		})
 	}
+	poll := time.NewTicker(100 * time.Millisecond)
+	defer poll.Stop()
 	progress := time.NewTicker(time.Minute)
 	defer progress.Stop()
 	for i := 0; i < rounds*len(scenarios) && ctx.Err() == nil; {
 		select {
 		case jobs <- job{i % len(scenarios), i / len(scenarios)}:
 			i++
+		case <-poll.C:
+			if r.rejections.GaveWay() >= minGaveWay {
+				unpin()
+			}
 		case <-progress.C:
 			r.Logf("round %d of %d", i, rounds*len(scenarios))
 		case <-ctx.Done():
@@ -214,6 +223,7 @@ func (r *run) report(took time.Duration) {
 		(took / time.Duration(max(total, 1))).Round(time.Millisecond), r.stats.writes, r.stats.counts)
 	r.Logf("faults: %s; admissions answered by each operator: %d, %d", r.faults,
 		r.webhooks.Served(r.operators[0].Endpoint), r.webhooks.Served(r.operators[1].Endpoint))
+	r.Logf("%d requests gave way", r.rejections.GaveWay())
 	for i, pod := range r.operators {
 		history := pod.History()
 		r.Logf("operator %d: started %d times, killed %d times, exited on its own %d times", i, len(history.Logs), history.Kills, history.Exits)
@@ -259,6 +269,7 @@ func (r *run) assertFaultsInjected(rounds int) {
 		assert.Positive(r, r.webhooks.Served(r.operators[i].Endpoint), "admissions that operator %d answered", i)
 	}
 	assert.Positive(r, r.faults.injected(killBefore)+r.faults.injected(killAfter), "operators killed in the middle of a claim")
+	assert.GreaterOrEqual(r, r.rejections.GaveWay(), minGaveWay, "requests that gave way")
 	assert.GreaterOrEqual(r, r.stats.counts[string(refusedHeld)], rounds, "refusals that name a holder")
 	assert.Positive(r, r.stats.counts["both stored"]+r.stats.counts["HPA refused"]+r.stats.counts[string(refusedForHPA)], "races with an HPA")
 }

@@ -58,16 +58,16 @@ func (r *round) workload(k workloadKind, suffix string) (types.NamespacedName, e
 	key := k.key(r.namespace, fmt.Sprintf("%s-%05d%s", r.scenario, r.number, suffix))
 	r.recorder.track(key)
 	r.targets = append(r.targets, key)
-	return key, r.client.Create(r.ctx, newWorkload(key))
+	return key, r.deployer.Create(r.ctx, newWorkload(key))
 }
 
 // deleteWorkload also deletes the pods of a StatefulSet, because no garbage collector runs.
 func (r *round) deleteWorkload(key types.NamespacedName) error {
-	ref, err := targetRef(key), r.client.Delete(r.ctx, newWorkload(key))
+	ref, err := targetRef(key), r.deployer.Delete(r.ctx, newWorkload(key))
 	if err != nil || ref.Kind == deployments.name {
 		return err
 	}
-	return r.client.DeleteAllOf(r.ctx, &corev1.Pod{}, client.InNamespace(key.Namespace), client.MatchingLabels{"app": ref.Name})
+	return r.deployer.DeleteAllOf(r.ctx, &corev1.Pod{}, client.InNamespace(key.Namespace), client.MatchingLabels{"app": ref.Name})
 }
 
 // candidate registers an AutoScaler that requests count replicas.
@@ -97,7 +97,7 @@ func (r *round) create(c *candidate, key types.NamespacedName, change ...func(*v
 	}
 	return r.retry(func() (outcome, error) {
 		a, call := made.DeepCopy(), r.recorder.now()
-		result, err := r.classify(key, call, r.client.Create(r.ctx, a))
+		result, err := r.classify(key, call, r.deployer.Create(r.ctx, a))
 		if result == admitted {
 			r.recorder.setUID(c, a.UID)
 			r.recorder.recordOp(key, call, c.label, op{verb: stored, waits: waits(a)})
@@ -112,7 +112,7 @@ func (r *round) move(c *candidate, from, to types.NamespacedName) (outcome, erro
 	patch := fmt.Appendf(nil, `{"spec":{"targetRef":{"kind":%q,"name":%q}}}`, targetRef(to).Kind, targetRef(to).Name)
 	return r.retry(func() (outcome, error) {
 		a, call := r.autoscaler(c, from), r.recorder.now()
-		result, err := r.classify(to, call, r.client.Patch(r.ctx, a, client.RawPatch(types.MergePatchType, patch)))
+		result, err := r.classify(to, call, r.deployer.Patch(r.ctx, a, client.RawPatch(types.MergePatchType, patch)))
 		if result == admitted {
 			r.recorder.recordOp(to, call, c.label, op{verb: stored, waits: waits(a)})
 			r.recorder.recordOp(from, call, c.label, op{verb: gone})
@@ -128,7 +128,7 @@ func (r *round) remove(c *candidate) error {
 	delete(r.stored, c)
 	r.mu.Unlock()
 	call := r.recorder.now()
-	if err := r.client.Delete(r.ctx, r.autoscaler(c, key), client.Preconditions{UID: &c.uid}); err != nil {
+	if err := r.deployer.Delete(r.ctx, r.autoscaler(c, key), client.Preconditions{UID: &c.uid}); err != nil {
 		return fmt.Errorf("deleting %s: %w", c.label, err)
 	}
 	r.recorder.recordOp(key, call, c.label, op{verb: gone})
@@ -170,7 +170,7 @@ func (r *round) classify(key types.NamespacedName, call int64, err error) (outco
 		return admitted, nil
 	case apierrors.IsAlreadyExists(err):
 		return nameTaken, nil
-	case apierrors.IsInternalError(err), apierrors.IsTimeout(err), apierrors.IsServerTimeout(err):
+	case apierrors.IsInternalError(err), apierrors.IsTimeout(err), apierrors.IsServerTimeout(err), apierrors.IsTooManyRequests(err):
 		return unavailable, nil
 	}
 	for _, refusal := range []struct {
@@ -192,7 +192,7 @@ func (r *round) classify(key types.NamespacedName, call int64, err error) (outco
 func (r *round) readBinding(key types.NamespacedName) error {
 	var b v1alpha1.ScaleBinding
 	call := r.recorder.now()
-	if err := client.IgnoreNotFound(r.client.Get(r.ctx, key, &b)); err != nil {
+	if err := client.IgnoreNotFound(r.deployer.Get(r.ctx, key, &b)); err != nil {
 		return err
 	}
 	o := op{verb: read, owner: string(b.Spec.OwnerUID), epoch: b.Spec.Epoch}
@@ -272,7 +272,7 @@ func (r *round) cleanup() error {
 		errs = append(errs, r.remove(c))
 	}
 	if r.hpa != nil {
-		errs = append(errs, client.IgnoreNotFound(r.client.Delete(r.ctx, r.hpa)))
+		errs = append(errs, client.IgnoreNotFound(r.deployer.Delete(r.ctx, r.hpa)))
 	}
 	for _, key := range r.targets {
 		errs = append(errs, r.awaitRelease(key), r.readBinding(key),

@@ -96,7 +96,7 @@ func (r *round) createHPA(key types.NamespacedName) error {
 	hpa := builders.HPA(key.Namespace, ref.Name, ref.Name)
 	hpa.Spec.ScaleTargetRef.Kind = ref.Kind
 	call := r.recorder.now()
-	err := r.client.Create(r.ctx, hpa)
+	err := r.deployer.Create(r.ctx, hpa)
 	switch {
 	case apierrors.IsForbidden(err), apierrors.IsInvalid(err):
 		r.count("HPA refused")
@@ -114,7 +114,7 @@ func (r *round) deleteHPA(key types.NamespacedName) error {
 		return nil
 	}
 	call := r.recorder.now()
-	if err := r.client.Delete(r.ctx, r.hpa); err != nil {
+	if err := r.deployer.Delete(r.ctx, r.hpa); err != nil {
 		return err
 	}
 	r.recorder.recordOp(key, call, "", op{verb: hpaGone})
@@ -156,8 +156,8 @@ func (r *round) checkHPAConflict(c *candidate, key types.NamespacedName) error {
 func (r *round) edit(a *v1alpha1.AutoScaler, patch client.Patch) error {
 	_, err := r.retry(func() (outcome, error) {
 		changed := a.DeepCopy()
-		err := r.client.Patch(r.ctx, changed, patch)
-		if apierrors.IsInternalError(err) || apierrors.IsTimeout(err) {
+		err := r.deployer.Patch(r.ctx, changed, patch)
+		if apierrors.IsInternalError(err) || apierrors.IsTimeout(err) || apierrors.IsTooManyRequests(err) {
 			return unavailable, nil
 		}
 		*a = *changed
@@ -291,7 +291,7 @@ func (r *round) replaceTarget(holder *candidate, key types.NamespacedName) error
 		return err
 	}
 	recreated := newWorkload(key)
-	if err := r.client.Create(r.ctx, recreated); err != nil {
+	if err := r.deployer.Create(r.ctx, recreated); err != nil {
 		return err
 	}
 	err := r.await(key, "the binding is confirmed for the new workload", func(t *target) bool { return t.binding().targetUID == recreated.GetUID() })

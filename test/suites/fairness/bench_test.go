@@ -1,0 +1,122 @@
+//go:build bench
+
+package fairness
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/http"
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"testing"
+	"text/tabwriter"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/client-go/rest"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"example.com/platform/autoscale-operator/test/env/release"
+)
+
+const (
+	// maxExtraWait is how much longer than an administrator another service account may wait during a burst.
+	maxExtraWait = 2 * time.Second
+	readInterval = 50 * time.Millisecond
+)
+
+func fromEnv(t *testing.T, name, fallback string) int {
+	t.Helper()
+	n, err := strconv.Atoi(cmp.Or(os.Getenv(name), fallback))
+	require.NoError(t, err, "%s must be a number", name)
+	return n
+}
+
+// TestDeployCost installs AutoScalers or as many HPAs with Helm, while an administrator and another service account read.
+func TestDeployCost(t *testing.T) {
+	services, rounds := fromEnv(t, "SERVICES", "200"), fromEnv(t, "ROUNDS", "5")
+	var report strings.Builder
+	table := tabwriter.NewWriter(&report, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(table, "kind\tinstall s\tslowest read of an administrator s\tof a service account s\tstalls")
+	for range rounds {
+		for _, kind := range []string{"AutoScaler", "HorizontalPodAutoscaler"} {
+			t.Run(kind, func(t *testing.T) {
+				c := start(t, setup{})
+				admin, account := c.keepReading(c.Config), c.keepReading(c.ServiceAccount(t, "reader").Config)
+				began := time.Now()
+				err := c.helm(c.fleet(services, "kind="+kind))
+				took, exempt, queued := time.Since(began), admin(), account()
+				fmt.Fprintf(table, "%s\t%.1f\t%.1f\t%.1f\t%d\n", kind, took.Seconds(), exempt.Seconds(), queued.Seconds(), c.stalls())
+				require.NoError(t, err)
+				c.assertUnharmed()
+				if kind == "AutoScaler" {
+					assert.LessOrEqual(t, queued, exempt+maxExtraWait, "the slowest read of another service account")
+				}
+			})
+		}
+	}
+	require.NoError(t, table.Flush())
+	t.Logf("%d services, small limits:\n%s", services, report.String())
+}
+
+// keepReading reads an object until the result is called, which returns the time of the slowest read.
+func (c *cluster) keepReading(config *rest.Config) (slowest func() time.Duration) {
+	user := c.As(c, config)
+	ctx, stop := context.WithCancel(c.Context())
+	var longest time.Duration
+	var reading sync.WaitGroup
+	reading.Go(func() {
+		for ticks := time.Tick(readInterval); ctx.Err() == nil; <-ticks {
+			began := time.Now()
+			assert.NoError(c, user.Get(c.Context(), client.ObjectKey{Name: c.namespace}, &corev1.Namespace{}))
+			longest = max(longest, time.Since(began))
+		}
+	})
+	return func() time.Duration {
+		stop()
+		reading.Wait()
+		return longest
+	}
+}
+
+// TestClientWithoutRetries reports what giving way costs a client that ignores Retry-After, at the default limits.
+func TestClientWithoutRetries(t *testing.T) {
+	var report strings.Builder
+	table := tabwriter.NewWriter(&report, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(table, "operator\tcreates at once\tfailed\ttook s\texits")
+	versions := []struct{ name, binary string }{{"0.6.3", release.V063.Build(t, "manager")}, {"this one", ""}}
+	for _, creates := range []int{40, 80, 200} {
+		for _, version := range versions {
+			t.Run(fmt.Sprint(version.name, " with ", creates), func(t *testing.T) {
+				c := start(t, setup{defaultLimits: true, binary: version.binary})
+				config := rest.CopyConfig(c.deployer.Config)
+				config.Wrap(func(next http.RoundTripper) http.RoundTripper { return withoutRetryAfter{next} })
+				began := time.Now()
+				failed := slices.DeleteFunc(c.createAtOnce(config, creates), func(err error) bool { return err == nil })
+				fmt.Fprintf(table, "%s\t%d\t%d\t%.1f\t%d\n", version.name, creates, len(failed), time.Since(began).Seconds(), c.exits())
+				if version.binary == "" {
+					c.assertUnharmed()
+				}
+			})
+		}
+	}
+	require.NoError(t, table.Flush())
+	t.Logf("default limits:\n%s", report.String())
+}
+
+// withoutRetryAfter hides the header that makes client-go retry.
+type withoutRetryAfter struct{ next http.RoundTripper }
+
+func (w withoutRetryAfter) RoundTrip(r *http.Request) (*http.Response, error) {
+	response, err := w.next.RoundTrip(r)
+	if err == nil {
+		response.Header.Del("Retry-After")
+	}
+	return response, err
+}

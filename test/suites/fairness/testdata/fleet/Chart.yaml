@@ -1,0 +1,5 @@
+apiVersion: v2
+name: fleet
+description: Many services, each with an autoscaler.
+type: application
+version: 1.0.0

@@ -1,0 +1,4 @@
+services: 1
+# AutoScaler or HorizontalPodAutoscaler.
+kind: AutoScaler
+dryRun: false
