@@ -7,8 +7,8 @@
 // history must be linearizable as a lock with epochs (model_test.go) and must satisfy the invariants
 // in invariants_test.go.
 //
-// The clients are a service account, on an API server with small limits. At first their priority level has very
-// few seats, so that requests give way in the middle of their claims.
+// The clients are a service account, on an API server with small limits. At first their priority level has few
+// seats, and crowds of creates take them all, so that requests give way in the middle of their claims.
 //
 // The rounds alternate between Deployments and StatefulSets. The real StatefulSet controller runs, so
 // its status writes race with the operators' scale writes.

@@ -37,8 +37,8 @@ const (
 	roundTimeout = 4 * time.Minute
 	// maxFailures is the number of failed rounds that aborts the run.
 	maxFailures = 5
-	// The priority level has only fewSeats until minGaveWay requests have given way.
-	fewSeats, minGaveWay = 4, 20
+	// Up to maxCrowds rounds of the scenario crowd run on fewSeats, until minGaveWay requests have given way.
+	maxCrowds, fewSeats, minGaveWay = 10, 8, 10
 )
 
 type stats struct {
@@ -94,18 +94,28 @@ func (r *run) runRounds(rounds int) {
 	defer cancel(nil)
 	type job struct{ scenario, number int }
 	jobs := make(chan job)
-	unpin := sync.OnceFunc(r.controlPlane.PinSeats(r, fewSeats))
 	var workers sync.WaitGroup
+	unpin := r.controlPlane.PinSeats(r, fewSeats)
+	crowded := r.controlPlane.Namespace(r)
+	workers.Go(func() {
+		defer unpin()
+		for number := 0; number < maxCrowds && r.rejections.GaveWay() < minGaveWay && ctx.Err() == nil; number++ {
+			if !r.round(ctx, crowd, number, crowded) {
+				r.stats.add(func() { r.stats.failed++ })
+				return
+			}
+		}
+	})
 	// Unlike NumCPU, GOMAXPROCS follows the CPU limit of a container.
 	for n := range 12 * runtime.GOMAXPROCS(0) {
 		namespace := fmt.Sprintf("race-%d", n)
 		require.NoError(r, r.client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}}))
 		workers.Go(func() {
 			for j := range jobs {
-				if !r.round(ctx, j.scenario, j.number, namespace) {
+				if !r.round(ctx, scenarios[j.scenario], j.number, namespace) {
 					r.stats.add(func() {
 						r.stats.failed++
-						if r.stats.failed == maxFailures {
+						if r.stats.failed >= maxFailures {
 							cancel(errors.New("too many rounds failed"))
 						}
 					})
@@ -113,18 +123,12 @@ func (r *run) runRounds(rounds int) {
 			}
 		})
 	}
-	poll := time.NewTicker(100 * time.Millisecond)
-	defer poll.Stop()
 	progress := time.NewTicker(time.Minute)
 	defer progress.Stop()
 	for i := 0; i < rounds*len(scenarios) && ctx.Err() == nil; {
 		select {
 		case jobs <- job{i % len(scenarios), i / len(scenarios)}:
 			i++
-		case <-poll.C:
-			if r.rejections.GaveWay() >= minGaveWay {
-				unpin()
-			}
 		case <-progress.C:
 			r.Logf("round %d of %d", i, rounds*len(scenarios))
 		case <-ctx.Done():
@@ -135,10 +139,9 @@ func (r *run) runRounds(rounds int) {
 }
 
 // round runs one round and reports whether it passed.
-func (r *run) round(parent context.Context, scenario, number int, namespace string) bool {
+func (r *run) round(parent context.Context, s scenario, number int, namespace string) bool {
 	ctx, cancel := context.WithTimeoutCause(parent, roundTimeout, fmt.Errorf("timed out after %s", roundTimeout))
 	defer cancel()
-	s := scenarios[scenario]
 	o := &round{
 		testEnv: r.testEnv, ctx: ctx, scenario: s.name, number: number, namespace: namespace,
 		kind:   workloadKinds[number%len(workloadKinds)],
@@ -209,7 +212,7 @@ func (r *run) report(took time.Duration) {
 	r.stats.mu.Lock()
 	defer r.stats.mu.Unlock()
 	total := 0
-	for _, s := range scenarios {
+	for _, s := range append(slices.Clone(scenarios), crowd) {
 		times := r.stats.times[s.name]
 		if len(times) == 0 {
 			continue

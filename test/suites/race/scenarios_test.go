@@ -16,16 +16,50 @@ import (
 	"example.com/platform/autoscale-operator/test/env/builders"
 )
 
-// Each scenario's name is the prefix of its object names.
-var scenarios = []struct {
+type scenario struct {
+	// name is the prefix of its object names.
 	name string
 	run  func(*round) error
-}{
+}
+
+var scenarios = []scenario{
 	{"pair", (*round).pair},
 	{"hpa", (*round).withHPA},
 	{"move", (*round).retarget},
 	{"again", (*round).recreate},
 	{"wait", (*round).handover},
+}
+
+// crowd is not among the scenarios, because it runs only until enough requests have given way.
+var crowd = scenario{"crowd", (*round).manyPairs}
+
+// manyPairs creates two AutoScalers for each of many workloads, all at once. They take every seat of their priority
+// level, so some give way in the middle of a claim. Each workload must still get exactly one.
+func (r *round) manyPairs() error {
+	const workloads = 30
+	var creations, checks []func() error
+	for i := range workloads {
+		key, err := r.workload(r.kind, fmt.Sprint("-", i))
+		if err != nil {
+			return err
+		}
+		candidates := []*candidate{r.candidate(fmt.Sprint("a", i), 3, key), r.candidate(fmt.Sprint("b", i), 5, key)}
+		outcomes := make([]outcome, len(candidates))
+		for j, c := range candidates {
+			creations = append(creations, func() (err error) { outcomes[j], err = r.create(c, key); return err })
+		}
+		checks = append(checks, func() error {
+			winner, err := exactlyOne(candidates, outcomes)
+			if err != nil {
+				return err
+			}
+			return r.awaitOwner(winner, key)
+		})
+	}
+	if err := concurrently(creations...); err != nil {
+		return err
+	}
+	return concurrently(checks...)
 }
 
 // pair creates two or three AutoScalers concurrently for one workload. Exactly one must be admitted,

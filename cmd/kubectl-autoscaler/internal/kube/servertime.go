@@ -18,6 +18,7 @@ type dateReader struct {
 	clock *serverClock
 }
 
+// RoundTrip implements http.RoundTripper.
 func (r *dateReader) RoundTrip(request *http.Request) (*http.Response, error) {
 	response, err := r.next.RoundTrip(request)
 	if err != nil {
