@@ -155,6 +155,12 @@ func (a *Arbiter) Release(ctx context.Context, b *v1alpha1.ScaleBinding, left Ze
 	if err := a.Writer.Update(ctx, next); err != nil {
 		return err
 	}
+	// Otherwise a first claim that expires would leave no name, and its own retry would count as a takeover.
+	if b.Spec.Epoch == 1 {
+		first := b.DeepCopy()
+		addUnrecordedClaim(first)
+		next.Status.Transitions = first.Status.Transitions
+	}
 	_, err := a.record(ctx, next, v1alpha1.PhaseFree, "", reason)
 	return err
 }

@@ -102,8 +102,8 @@ func (v *AutoScalerValidator) ValidateUpdate(ctx context.Context, old, a *v1alph
 	})
 }
 
-// admit responds with the result of a validation, unless the request gives way before its claim is stored. The claim
-// is the last step and fails in a canceled request, so a request that has one has passed every check.
+// admit responds with the result of a validation, unless the request gives way before its claim is stored. A claim
+// fails in a canceled request, so if there is one, no earlier check was cut short.
 func (v *AutoScalerValidator) admit(ctx context.Context, a *v1alpha1.AutoScaler, validate func(context.Context) (result, error)) (admission.Warnings, error) {
 	seated, leave := v.Stalls.enter(ctx)
 	defer leave()

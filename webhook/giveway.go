@@ -37,7 +37,7 @@ const (
 )
 
 var errGaveWay = apierrors.NewTooManyRequests(
-	"the API server has no capacity left to check this AutoScaler, so it was not stored; run the deploy again, or deploy fewer AutoScalers at once",
+	"the API server has no capacity left to check this request; run the deploy again, or deploy fewer AutoScalers at once",
 	retryAfterSeconds)
 
 // StallBreaker ends a deadlock in the API server's priority and fairness. A request holds a seat of its priority
@@ -62,6 +62,7 @@ type StallBreaker struct {
 // seat is a request in admission.
 type seat struct {
 	breaker *StallBreaker
+	user    string
 	taken   time.Time
 	// giveWay cancels the request. It is nil once that has happened, or must not happen any more.
 	giveWay context.CancelCauseFunc
@@ -83,7 +84,7 @@ func (b *StallBreaker) enter(ctx context.Context) (context.Context, func()) {
 		return ctx, func() {}
 	}
 	cancelable, cancel := context.WithCancelCause(ctx)
-	s := &seat{breaker: b, taken: b.clock.Now(), giveWay: cancel}
+	s := &seat{breaker: b, user: req.UserInfo.Username, taken: b.clock.Now(), giveWay: cancel}
 
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -178,6 +179,6 @@ func (b *StallBreaker) turnAwayOlderHalf() {
 	if turnedAway > 0 {
 		b.lastStall = b.clock.Now()
 		log.Log.WithName("admission").Info("the API server has no free seat, so some requests are asked to retry",
-			"waiting", len(b.seats), "turnedAway", turnedAway)
+			"user", b.seats[0].user, "waiting", len(b.seats), "turnedAway", turnedAway)
 	}
 }

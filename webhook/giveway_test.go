@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/test/env/builders"
 )
 
@@ -296,5 +297,23 @@ func TestStallBreaker(t *testing.T) {
 		}
 		assert.Equal(c, "+-+", c.outcomes())
 		assert.Equal(c, "attempt-2", owner(c.T, c.stored))
+	})
+
+	inCrowd(t, "admits a later deploy without that permission, after the claim has expired", "response", func(c *crowd) {
+		c.validator.Access = &authorizer{}
+		c.validator.Arbiter.Clock = clock.RealClock{}
+		c.send(c.creation("older", generated))
+		c.send(c.creation("web"))
+		c.pass(firstStall)
+		require.Equal(c, "+-", c.outcomes())
+		c.pass(binding.GracePeriod)
+		_, err := c.validator.Arbiter.ReleaseStale(c.Context(), "ns", "web", "attempt-1")
+		require.NoError(c, err)
+		require.Empty(c, owner(c.T, c.stored))
+
+		other := c.creation("other", func(a *v1alpha1.AutoScaler) { a.Spec.TargetRef.Name = "web" })
+		assert.ErrorContains(c, other(request(c.T)), `needs the verb "claim"`)
+		c.send(c.creation("web"))
+		assert.Equal(c, "+-+", c.outcomes())
 	})
 }

@@ -77,7 +77,7 @@ func lastOwner(b *v1alpha1.ScaleBinding) string {
 		return b.Spec.OwnerRef.Name
 	}
 	for i := range b.Status.Transitions {
-		if t := &b.Status.Transitions[i]; t.Owner != "" && t.Phase != v1alpha1.PhasePending {
+		if t := &b.Status.Transitions[i]; t.Owner != "" && (t.Phase != v1alpha1.PhasePending || t.Epoch == 1) {
 			return t.Owner
 		}
 	}
