@@ -65,8 +65,6 @@ type result struct {
 	waitWarning string
 	// warnings are those of the platform's rules, and those about what an update changes.
 	warnings []string
-	// claimed is set once the request's claim is stored.
-	claimed bool
 }
 
 // ValidateCreate implements admission.Validator.
@@ -74,11 +72,12 @@ func (v *AutoScalerValidator) ValidateCreate(ctx context.Context, a *v1alpha1.Au
 	if err := v.checkNamespace(a); err != nil {
 		return nil, err
 	}
-	return v.admit(ctx, a, func(ctx context.Context) (result, error) {
+	return v.Stalls.admit(ctx, func(ctx context.Context) (admission.Warnings, error) {
 		if a.GenerateName != "" {
 			keepSeat(ctx) // A retry gets another name, so a claim that was cut short would block it.
 		}
-		return v.validateCreate(ctx, a)
+		r, err := v.validateCreate(ctx, a)
+		return v.respond(ctx, a, r, err)
 	})
 }
 
@@ -90,7 +89,7 @@ func (v *AutoScalerValidator) ValidateUpdate(ctx context.Context, old, a *v1alph
 	if err := v.checkNamespace(a); err != nil {
 		return nil, err
 	}
-	return v.admit(ctx, a, func(ctx context.Context) (result, error) {
+	return v.Stalls.admit(ctx, func(ctx context.Context) (admission.Warnings, error) {
 		if a.Spec.Paused && !wantsNewClaim(old, a) {
 			keepSeat(ctx) // A pause fails open, and a 429 would reject it.
 		}
@@ -98,25 +97,8 @@ func (v *AutoScalerValidator) ValidateUpdate(ctx context.Context, old, a *v1alph
 		if len(r.errs) == 0 && a.Spec.DryRun && v.holds(ctx, old) {
 			r.warnings = append(r.warnings, fmt.Sprintf(warnStopsScaling, targetOf(old).Describe()))
 		}
-		return r, err
+		return v.respond(ctx, a, r, err)
 	})
-}
-
-// admit responds with the result of a validation, unless the request gives way before its claim is stored. A claim
-// fails in a canceled request, so if there is one, no earlier check was cut short.
-func (v *AutoScalerValidator) admit(ctx context.Context, a *v1alpha1.AutoScaler, validate func(context.Context) (result, error)) (admission.Warnings, error) {
-	seated, leave := v.Stalls.enter(ctx)
-	defer leave()
-	r, err := validate(seated)
-	if r.claimed && err == nil {
-		keepSeat(seated)
-		return v.respond(ctx, a, r, nil)
-	}
-	warnings, err := v.respond(seated, a, r, err)
-	if gaveWay(seated) {
-		return nil, errGaveWay
-	}
-	return warnings, err
 }
 
 // ValidateDelete implements admission.Validator.

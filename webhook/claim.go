@@ -51,7 +51,7 @@ func (v *AutoScalerValidator) claim(ctx context.Context, a *v1alpha1.AutoScaler,
 	if err != nil {
 		return v.addConflict(ctx, a, r, err)
 	}
-	r.claimed = true
+	keepSeat(ctx) // Its retry would have to claim again.
 	return takeover.recheck(ctx, claimed, r)
 }
 

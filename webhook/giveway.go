@@ -3,6 +3,7 @@ package webhook
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"sync"
@@ -76,15 +77,46 @@ func NewStallBreaker(api rest.Interface, clk clock.Clock) *StallBreaker {
 	return &StallBreaker{clock: clk, probe: func(ctx context.Context) { api.Get().AbsPath("/version").Do(ctx) }}
 }
 
-// enter returns a context that is canceled if the request has to give way, and a function that ends the request.
-// People and administrators are in other priority levels, so rejecting their requests would free no seat.
-func (b *StallBreaker) enter(ctx context.Context) (context.Context, func()) {
+// admit returns the result of a validation, unless the request gives way first. People and administrators are in
+// other priority levels, so rejecting their requests would free no seat.
+func (b *StallBreaker) admit(ctx context.Context, validate func(context.Context) (admission.Warnings, error)) (admission.Warnings, error) {
 	req, _ := admission.RequestFromContext(ctx) // A call without a request has no user.
 	if b == nil || !strings.HasPrefix(req.UserInfo.Username, serviceAccountPrefix) {
-		return ctx, func() {}
+		return validate(ctx)
 	}
+	ctx, leave := b.enter(ctx, req.UserInfo.Username)
+	defer leave()
+
+	// Not every wait ends with the context. A client's RESTMapper is locked during discovery, which needs a seat too.
+	var warnings admission.Warnings
+	var err error
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		// The webhook's server recovers only from a panic in its own goroutine.
+		defer func() {
+			if cause := recover(); cause != nil {
+				log.FromContext(ctx).Error(nil, "the validation of an AutoScaler panicked", "cause", cause)
+				err = apierrors.NewInternalError(fmt.Errorf("panic: %v", cause))
+			}
+		}()
+		warnings, err = validate(ctx)
+	}()
+	select {
+	case <-ctx.Done():
+	case <-done:
+	}
+	// A canceled validation may have skipped a check, so its result does not count.
+	if ctx.Err() != nil {
+		return nil, context.Cause(ctx)
+	}
+	return warnings, err
+}
+
+// enter returns a context that is canceled if the request has to give way, and a function that ends the request.
+func (b *StallBreaker) enter(ctx context.Context, user string) (context.Context, func()) {
 	cancelable, cancel := context.WithCancelCause(ctx)
-	s := &seat{breaker: b, user: req.UserInfo.Username, taken: b.clock.Now(), giveWay: cancel}
+	s := &seat{breaker: b, user: user, taken: b.clock.Now(), giveWay: cancel}
 
 	b.mu.Lock()
 	defer b.mu.Unlock()

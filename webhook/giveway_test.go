@@ -8,6 +8,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/go-logr/logr"
 	"github.com/go-logr/logr/funcr"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -32,9 +33,11 @@ type crowd struct {
 	waitsFor string
 	freed    chan struct{}
 	// hasSeats lets the probe through while the other requests wait.
-	hasSeats       bool
-	probes, errors atomic.Int32
-	responses      []chan error
+	hasSeats bool
+	// ignoresCancellation makes requests wait as they do for the lock of a RESTMapper.
+	ignoresCancellation bool
+	probes, errors      atomic.Int32
+	responses           []chan error
 }
 
 func inCrowd(t *testing.T, name, waitsFor string, test func(*crowd)) {
@@ -55,7 +58,9 @@ func inCrowd(t *testing.T, name, waitsFor string, test func(*crowd)) {
 }
 
 func (c *crowd) wait(ctx context.Context, step string) error {
-	if step == c.waitsFor {
+	if step == c.waitsFor && c.ignoresCancellation {
+		<-c.freed
+	} else if step == c.waitsFor {
 		select {
 		case <-c.freed:
 		case <-ctx.Done():
@@ -230,6 +235,19 @@ func TestStallBreaker(t *testing.T) {
 		c.send(c.creation("quick"), dryRun)
 		c.pass(firstStall / 2)
 		assert.Equal(c, "--+++", c.outcomes())
+	})
+
+	inCrowd(t, "turns away a request that does not notice its cancellation", "read", func(c *crowd) {
+		c.ignoresCancellation = true
+		c.burst(2, dryRun)
+		c.pass(firstStall)
+		assert.Len(c, c.responses[0], 1, "responses to the first request")
+		assert.Equal(c, "-+", c.outcomes())
+	})
+
+	inCrowd(t, "rejects a request whose validation panics", "", func(c *crowd) {
+		c.validator.Arbiter = nil
+		assert.True(c, apierrors.IsInternalError(c.creation("web")(log.IntoContext(request(c.T, fromDeployTool), logr.Discard()))))
 	})
 
 	inCrowd(t, "turns no person away", "write", func(c *crowd) {
