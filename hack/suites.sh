@@ -14,11 +14,13 @@ MAKE=${MAKE:-make}
 
 # CI has two lanes. The first mostly waits for API servers, so the second uses the idle time, at the lowest priority.
 ci_waiting=(demo test ownership smoke integration apiserver)
-ci_computing=(verify lint hpa days)
-release=(operator full rest fairness concurrent numbers image draw twin busy advice upgrade keda gitops node e2e race lifecycle)
+ci_computing=(verify lint days)
+release=(operator full rest fairness concurrent numbers image hpa draw twin busy advice upgrade keda gitops node e2e race lifecycle)
 
 # CI runs these with the tag integration. The longest come first.
 ci_packages=(./test/suites/{integration,deploytools,compat,chart,guard,docs,alerts,makefile})
+# CI leaves these tests of its packages to the suite "rest". They follow the manual, or repeat with Helm what others check.
+left_to_rest=(TestUpgrades TestRemoveReplicas TestMetricProfilesWithHelm TestEveryValueReachesATemplate TestPipeline)
 # These have a suite of their own in the release's list. The suite "rest" finds all other packages with tagged tests.
 release_packages=(./test/suites/{operator,fairness,twin,advice,upgrade,keda,gitops,e2e,race,lifecycle} ./test/env/node)
 
@@ -40,8 +42,6 @@ suite() {
 		use_apiserver
 		named_tests 'deploytools upgrade integration' TestInstall TestStoredObjects TestEachToolReleasesWhatAnAutoScalerHolds \
 			TestGuardOfKinds TestIgnoreManifestZero 'TestBusyPods/.*can_change_nothing_else.*' ;;
-	hpa) ## Our policy and our simulated HPA against the code of Kubernetes' controller.
-		cd test/suites/hpa && go_test '' . ;;
 	days) ## The scaling rules in virtual time, against the HPA controller and our own record. DAYS=1-500,731 draws other days.
 		cd test/suites/hpa && go_test '' ./days ;;
 
@@ -61,6 +61,8 @@ suite() {
 		numbers ;;
 	image) ## The image builder.
 		cd hack/image && go_test '' . ;;
+	hpa) ## Our policy and our simulated HPA against the code of Kubernetes' controller.
+		cd test/suites/hpa && go_test '' . ;;
 	draw) ## Many drawn days, with the worse ones and the summary that the manual quotes. DAYS=1-2000
 		cd test/suites/hpa && DAYS=${DAYS:-1-2000} long_test -run='^TestDrawnDays$' ./days ;;
 	twin) ## The operator alongside Kubernetes' HPA controller, in real time.
@@ -175,12 +177,13 @@ named_tests() {
 	fi
 }
 
-# beyond_make_test PACKAGE... prints a pattern for the tests that make test has not run: the tagged ones, except the core tests.
+# beyond_make_test PACKAGE... prints a pattern for the tests that make test has not run: the tagged ones, except the core tests
+# and left_to_rest.
 beyond_make_test() {
 	local files='{{range .TestGoFiles}}{{$.Dir}}/{{.}}{{"\n"}}{{end}}{{range .XTestGoFiles}}{{$.Dir}}/{{.}}{{"\n"}}{{end}}'
-	comm -23 <("$GO" list -find -tags=integration -f "$files" "$@" | sort) <("$GO" list -find -tags= -f "$files" "$@" | sort) |
+	comm -23 <("$GO" list -find -tags=integration -f "$files" "$@" | sort) <("$GO" list -e -find -tags= -f "$files" "$@" | sort) |
 		tr '\n' '\0' | xargs -0 grep -ohE '^func (Test|Fuzz|Example)[A-Za-z0-9_]*' | cut -d ' ' -f 2 |
-		grep -vE "$CORE_TESTS" | sed 's/.*/^&$/' | paste -s -d '|'
+		grep -vE "$CORE_TESTS" | except "${left_to_rest[@]}" | sed 's/.*/^&$/' | paste -s -d '|'
 }
 
 long_test() {
@@ -204,11 +207,14 @@ except() {
 }
 
 rest() {
-	local packages
+	local name packages
 	packages=$({ added_by integration '' | except "${ci_packages[@]}" && added_by integration,release integration; } |
 		except "${release_packages[@]}" | sort -u)
 	# shellcheck disable=SC2086 # one word for each package
 	go_test integration,release -p=2 -parallel=4 $packages
+	if [[ -z ${RUN:-} ]]; then
+		for name in "${left_to_rest[@]}"; do require_passed "$name\""; done
+	fi
 }
 
 # These are the operator's packages that start goroutines or synchronize them.

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -86,6 +87,26 @@ func TestLargeBurst(t *testing.T) {
 		c.awaitOwners(largeBurst)
 		c.assertUnharmed()
 	})
+}
+
+// TestOversizedBurst sends more than the API server queues for one account, so that Helm can run out of retries.
+func TestOversizedBurst(t *testing.T) {
+	const maxDeploys = 4
+	for _, services := range []int{500, 1000} {
+		t.Run(fmt.Sprint("of ", services, " is completed by deploying again"), func(t *testing.T) {
+			c := start(t, setup{})
+			err := c.helm(c.fleet(services))
+			for deploys := 1; err != nil && deploys < maxDeploys; deploys++ {
+				text := err.Error()
+				t.Logf("deploy %d: %d objects failed, %d of them after giving way and %d in a webhook call", deploys,
+					strings.Count(text, "apply failed"), strings.Count(text, "no capacity left"), strings.Count(text, "failed calling webhook"))
+				err = c.helm(c.fleet(services))
+			}
+			require.NoError(t, err)
+			c.awaitOwners(services)
+			t.Logf("%d stalls, %d exits", c.stalls(), c.exits())
+		})
+	}
 }
 
 func TestSlowBurst(t *testing.T) {
