@@ -89,7 +89,7 @@ func TestLargeBurst(t *testing.T) {
 	})
 }
 
-// TestOversizedBurst sends more than the API server queues for one account, so that Helm can run out of retries.
+// TestOversizedBurst sends more than the API server queues for one account, and allows Helm to run out of retries.
 func TestOversizedBurst(t *testing.T) {
 	const maxDeploys = 4
 	for _, services := range []int{500, 1000} {
