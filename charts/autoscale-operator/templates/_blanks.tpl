@@ -99,7 +99,7 @@ podDisruptionBudget.enabled: the PodDisruptionBudget {{ $name }} is not part of 
 {{- end -}}
 
 {{- /* Not empty if the operator gets its permissions from outside the release. Helm cannot take over a role that has
-the name of the chart's, and whoever upgrades such a release may not be allowed to create roles. */ -}}
+the name of the chart's, and the account that upgrades such a release may not be allowed to create roles. */ -}}
 {{- define "autoscale-operator.hasOtherRoles" -}}
 {{- $name := include "autoscale-operator.fullname" . }}
 {{- with lookup "rbac.authorization.k8s.io/v1" "ClusterRole" "" $name }}
