@@ -96,11 +96,10 @@ func (r *run) runRounds(rounds int) {
 	jobs := make(chan job)
 	var workers sync.WaitGroup
 	unpin := r.controlPlane.PinSeats(r, fewSeats)
-	crowded := r.controlPlane.Namespace(r)
 	workers.Go(func() {
 		defer unpin()
 		for number := 0; number < maxCrowds && r.rejections.GaveWay() < minGaveWay && ctx.Err() == nil; number++ {
-			if !r.round(ctx, crowd, number, crowded) {
+			if !r.round(ctx, crowd, number, "") {
 				r.stats.add(func() { r.stats.failed++ })
 				return
 			}

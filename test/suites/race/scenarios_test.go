@@ -35,10 +35,14 @@ var crowd = scenario{"crowd", (*round).manyPairs}
 
 // manyPairs creates two AutoScalers for each of many workloads, all at once. They take every seat of their priority
 // level, so some give way in the middle of a claim. Each workload must still get exactly one.
+//
+// Each workload has its own namespace, as in the other scenarios. Namespaces take turns in the operator's queue, so in
+// a single one the whole crowd would get the share of one other round.
 func (r *round) manyPairs() error {
 	const workloads = 30
 	var creations, checks []func() error
 	for i := range workloads {
+		r.namespace = r.controlPlane.Namespace(r)
 		key, err := r.workload(r.kind, fmt.Sprint("-", i))
 		if err != nil {
 			return err
