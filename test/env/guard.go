@@ -101,6 +101,18 @@ func (e *Env) AwaitScaleGuards(tb testing.TB, namespace string) {
 	}, guardTimeout, 20*time.Millisecond)
 }
 
+// AwaitCached waits until the API server's cache has the stored version of an object, if there is one. An update is
+// first admitted against the cached version, and the client gets the warnings of that attempt too.
+func (e *Env) AwaitCached(tb testing.TB, object client.Object) {
+	tb.Helper()
+	key := client.ObjectKeyFromObject(object)
+	err := e.Client.Get(tb.Context(), key, object)
+	if err == nil {
+		err = e.Client.Get(tb.Context(), key, object, &client.GetOptions{Raw: &metav1.GetOptions{ResourceVersion: object.GetResourceVersion()}})
+	}
+	require.NoError(tb, client.IgnoreNotFound(err))
+}
+
 func (e *Env) installGuardProbes(ctx context.Context, canMutate bool) error {
 	manifests := validatingProbe
 	if canMutate {

@@ -116,10 +116,8 @@ func (s *apiServer) send(c *call) response {
 	case c.dryRun:
 		result.object = c.object
 	default:
-		// With a stale cache, the API server would admit the next request twice, and warn of both attempts.
 		result.object = s.get(c.kind)
-		cached := &client.GetOptions{Raw: &metav1.GetOptions{ResourceVersion: result.object.GetResourceVersion()}}
-		require.NoError(s.t, u.Get(s.t.Context(), client.ObjectKeyFromObject(result.object), result.object, cached))
+		s.env.AwaitCached(s.t, result.object)
 	}
 	return result
 }

@@ -105,7 +105,14 @@ func (g *guarded) setCount(u *env.User, value string) error {
 	for _, field := range slices.Backward(fields) {
 		value = fmt.Sprintf("{%q:%s}", field, value)
 	}
+	environment.AwaitCached(g, g.object(-1))
 	return u.Patch(g.Context(), g.object(-1), mergePatch("%s", value), client.FieldOwner("script"))
+}
+
+func (g *guarded) kubectl(input []byte, args ...string) (string, error) {
+	g.Helper()
+	environment.AwaitCached(g, g.object(-1))
+	return g.harness.kubectl(input, args...)
 }
 
 // deploy applies the manifest of a version with kubectl. Negative replicas omit the count.

@@ -49,6 +49,7 @@ func (h *harness) as(name string, groups ...string) *env.User {
 // kubectl runs kubectl as a person and returns its output.
 func (h *harness) kubectl(input []byte, args ...string) (string, error) {
 	h.Helper()
+	environment.AwaitCached(h, builders.Deployment(h.namespace, "web", 0))
 	command := environment.Kubectl(h, append([]string{"--namespace=" + h.namespace, "--as=" + person, "--as-group=" + masters}, args...)...)
 	command.Stdin = bytes.NewReader(input)
 	output, err := command.CombinedOutput()
@@ -108,9 +109,7 @@ func mergePatch(format string, args ...any) client.Patch {
 
 // patch sends a merge patch of the Deployment "web".
 func (h *harness) patch(u *env.User, patch string) error {
-	// Wait for the API server's cache. If it is stale, the patch is admitted twice and warns twice.
-	current := &client.GetOptions{Raw: &metav1.GetOptions{ResourceVersion: h.getDeployment().ResourceVersion}}
-	require.NoError(h, admin.Get(h.Context(), h.key("web"), &appsv1.Deployment{}, current))
+	environment.AwaitCached(h, builders.Deployment(h.namespace, "web", 0))
 	return u.Patch(h.Context(), builders.Deployment(h.namespace, "web", 0), mergePatch("%s", patch), client.FieldOwner("script"))
 }
 
