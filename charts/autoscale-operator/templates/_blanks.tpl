@@ -77,7 +77,11 @@ default would fail its upgrade or widen tenants' rights. It takes root, and the 
 rbac.aggregate: true would give the roles view, edit and admin more permissions
 {{- end }}
 {{- if has "crds.enabled" .blanks }}
+{{- /* Without crds.keep, leaving out the release's own CRDs would delete every AutoScaler. */}}
+{{- $mayDelete := and .root.Release.IsUpgrade (or (has "crds.keep" .blanks) (not $values.crds.keep)) }}
+{{- if not (and $mayDelete (include "autoscale-operator.ownsCRDs (crds.enabled is blank; set it to true or false)" .root)) }}
 crds.enabled: the CRDs may belong to another release
+{{- end }}
 {{- end }}
 {{- if and (has "serviceAccount.create" .blanks) $values.serviceAccount.name }}
 serviceAccount.create: serviceAccount.name may name an account of your own
@@ -86,21 +90,34 @@ serviceAccount.create: serviceAccount.name may name an account of your own
 metrics.enabled: webhook.port or healthPort is the same as metrics.port
 {{- end }}
 {{- if .root.Release.IsUpgrade }}
-{{- if and (has "rbac.create" .blanks) (include "autoscale-operator.hasOtherRoles" .root) }}
+{{- if and (has "rbac.create" .blanks) (include "autoscale-operator.hasOtherRoles (rbac.create is blank; set it to true or false)" .root) }}
 rbac.create: the operator has roles that are not part of this release
 {{- end }}
 {{- if has "podDisruptionBudget.enabled" .blanks }}
-{{- $budget := lookup "policy/v1" "PodDisruptionBudget" .root.Release.Namespace $name }}
-{{- if and $budget (not (include "autoscale-operator.isInRelease" (dict "root" .root "object" $budget))) }}
+{{- if include "autoscale-operator.hasOtherBudget (podDisruptionBudget.enabled is blank; set it to true or false)" .root }}
 podDisruptionBudget.enabled: the PodDisruptionBudget {{ $name }} is not part of this release
 {{- end }}
 {{- end }}
 {{- end }}
 {{- end -}}
 
+{{- /* The next three templates read the cluster. A template cannot catch a lookup that is forbidden, but Helm's error
+quotes the template's name, so the name gives the fix. */ -}}
+
+{{- define "autoscale-operator.ownsCRDs (crds.enabled is blank; set it to true or false)" -}}
+{{- $crd := lookup "apiextensions.k8s.io/v1" "CustomResourceDefinition" "" "autoscalers.autoscale.example.com" }}
+{{- include "autoscale-operator.isInRelease" (dict "root" . "object" $crd) }}
+{{- end -}}
+
+{{- define "autoscale-operator.hasOtherBudget (podDisruptionBudget.enabled is blank; set it to true or false)" -}}
+{{- with lookup "policy/v1" "PodDisruptionBudget" .Release.Namespace (include "autoscale-operator.fullname" .) }}
+{{- if not (include "autoscale-operator.isInRelease" (dict "root" $ "object" .)) }}true{{ end }}
+{{- end }}
+{{- end -}}
+
 {{- /* Not empty if the operator gets its permissions from outside the release. Helm cannot take over a role that has
 the name of the chart's, and the account that upgrades such a release may not be allowed to create roles. */ -}}
-{{- define "autoscale-operator.hasOtherRoles" -}}
+{{- define "autoscale-operator.hasOtherRoles (rbac.create is blank; set it to true or false)" -}}
 {{- $name := include "autoscale-operator.fullname" . }}
 {{- with lookup "rbac.authorization.k8s.io/v1" "ClusterRole" "" $name }}
 {{- if not (include "autoscale-operator.isInRelease" (dict "root" $ "object" .)) }}true{{ end }}

@@ -31,11 +31,28 @@ type namespacedRelease struct {
 // deploy installs or upgrades the release, and returns its notes.
 func (r namespacedRelease) deploy(dir, values string, flags ...string) string {
 	r.Helper()
-	args := []string{"upgrade", "--install", r.name, dir, "--namespace=" + r.name, "--values=-",
-		"--set=certificates.mode=generated,fullnameOverride=" + r.name + ",watchNamespaces={" + r.name + "}"}
-	output, err := r.helm.RunWithInput(r.Context(), values, append(args, flags...)...)
+	output, err := r.tryDeploy(dir, values, flags...)
 	require.NoError(r, err)
 	return output
+}
+
+func (r namespacedRelease) tryDeploy(dir, values string, flags ...string) (string, error) {
+	args := []string{"upgrade", "--install", r.name, dir, "--namespace=" + r.name, "--values=-",
+		"--set=certificates.mode=generated,fullnameOverride=" + r.name + ",watchNamespaces={" + r.name + "}"}
+	return r.helm.RunWithInput(r.Context(), values, append(args, flags...)...)
+}
+
+// restrictedInstaller returns Helm's flag for a user who may read neither roles nor CRDs.
+func restrictedInstaller(t *testing.T, admin client.Client) string {
+	t.Helper()
+	named := metav1.ObjectMeta{Name: "installer"}
+	require.NoError(t, admin.Create(t.Context(), &rbacv1.ClusterRole{ObjectMeta: named, Rules: []rbacv1.PolicyRule{{
+		APIGroups: []string{"", "apps", "policy", "admissionregistration.k8s.io", "autoscale.example.com"}, Resources: []string{"*"}, Verbs: []string{"*"},
+	}}}))
+	require.NoError(t, admin.Create(t.Context(), &rbacv1.ClusterRoleBinding{
+		ObjectMeta: named, RoleRef: rbacv1.RoleRef{Kind: "ClusterRole", Name: named.Name}, Subjects: []rbacv1.Subject{{Kind: "User", Name: named.Name}},
+	}))
+	return "--kube-as-user=" + named.Name
 }
 
 // Version 0.6.3 is the last in which every blank switch counted as false.
@@ -59,11 +76,14 @@ func TestUpgradeWithBlankValues(t *testing.T) {
 				require.NoError(t, client.IgnoreNotFound(err))
 				return !apierrors.IsNotFound(err)
 			}
+			asInstaller := restrictedInstaller(t, admin)
 
 			first := newRelease(t, "first")
 			const blanks = "{rbac: {create: }, crds: {keep: }, guard: {enabled: }, podDisruptionBudget: {enabled: }, resources: {limits: {memory: }}}"
 			first.deploy(old, blanks)
 			require.False(t, hasClusterRole(t, "first"))
+			// Nothing protects the CRDs yet, so the upgrade would delete them if it left them out.
+			assert.Contains(t, first.deploy(chartDir, "crds: {enabled: , keep: }", "--dry-run=server"), "kind: CustomResourceDefinition")
 			assert.NotContains(t, first.deploy(chartDir, "", "--reuse-values"), "WARNING")
 			assert.True(t, hasClusterRole(t, "first"), "the roles come back")
 			assert.NotContains(t, first.deploy(chartDir, blanks), "WARNING")
@@ -83,7 +103,7 @@ func TestUpgradeWithBlankValues(t *testing.T) {
 					} {
 						require.NoError(t, admin.Create(t.Context(), object))
 					}
-					const values = "{serviceAccount: {create: , name: mine}, rbac: {create: , aggregate: }, crds: {enabled: }}"
+					const values = "{serviceAccount: {create: , name: mine}, rbac: {create: , aggregate: }, crds: {enabled: , keep: }}"
 					r.deploy(old, values)
 					for _, notes := range []string{r.deploy(chartDir, "", "--reuse-values"), r.deploy(chartDir, "", "--reuse-values"), r.deploy(chartDir, values)} {
 						for _, blank := range []string{"serviceAccount.create", "rbac.create", "rbac.aggregate", "crds.enabled"} {
@@ -94,6 +114,15 @@ func TestUpgradeWithBlankValues(t *testing.T) {
 					assert.False(t, hasClusterRole(t, name+"-edit"))
 				})
 			}
+
+			t.Run("tells an installer who may not read roles which value to set", func(t *testing.T) {
+				r := newRelease(t, "restricted")
+				const values = "{rbac: {create: , aggregate: }, crds: {enabled: }}"
+				r.deploy(old, values)
+				_, err := r.tryDeploy(chartDir, values, asInstaller)
+				assert.ErrorContains(t, err, "rbac.create is blank; set it to true or false")
+				assert.Contains(t, r.deploy(chartDir, values, asInstaller, "--set=rbac.create=false"), "WARNING: crds.enabled is null or blank")
+			})
 
 			_, err = first.helm.Run(t.Context(), "uninstall", first.name, "--namespace="+first.name, "--wait")
 			require.NoError(t, err)
