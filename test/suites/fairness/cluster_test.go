@@ -6,6 +6,8 @@ import (
 	"cmp"
 	"fmt"
 	"os"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -14,6 +16,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/client-go/discovery"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
@@ -152,7 +155,7 @@ func (c *cluster) exits() (n int) {
 	return n
 }
 
-// assertUnharmed checks that no replica has exited, and that admission has logged no error.
+// assertUnharmed checks that no replica has exited, and that admission has caused neither an error log nor an alert.
 func (c *cluster) assertUnharmed() {
 	c.Helper()
 	c.Logf("%d stalls", c.stalls())
@@ -160,4 +163,17 @@ func (c *cluster) assertUnharmed() {
 	for _, line := range c.logged(`"level":"error"`) {
 		assert.NotContains(c, line, `"logger":"admission"`)
 	}
+	assert.Empty(c, c.failedCalls(), "the series that fire AutoscaleAdmissionFailing")
+}
+
+// failedCalls returns the API server's counters of webhook calls that ended without a response.
+func (c *cluster) failedCalls() []string {
+	c.Helper()
+	api, err := discovery.NewDiscoveryClientForConfig(c.Config)
+	require.NoError(c, err)
+	metrics, err := api.RESTClient().Get().AbsPath("/metrics").DoRaw(c.Context())
+	require.NoError(c, err)
+	series := regexp.MustCompile(`(?m)^apiserver_admission_webhook_(rejection|fail_open)_count\{.*`).FindAllString(string(metrics), -1)
+	require.NotEmpty(c, series, "the rejection in start is counted")
+	return slices.DeleteFunc(series, func(s string) bool { return strings.Contains(s, `error_type="no_error"`) })
 }

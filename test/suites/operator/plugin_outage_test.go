@@ -180,4 +180,8 @@ func TestPluginNoticesAnOutage(t *testing.T) {
 			assert.NotContains(t, result.err, "operator runs")
 		}
 	})
+	t.Run("passes again after a restart", func(t *testing.T) {
+		down.StartOperator(t, down.options)
+		assert.Eventually(t, func() bool { return audit(down, auditor).code == 0 }, 2*time.Minute, 5*time.Second)
+	})
 }
