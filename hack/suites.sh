@@ -48,9 +48,9 @@ suite() {
 	##@ A release (make test-release, or SUITES='twin busy' for a part) runs these:
 	operator) ## The binaries of the operator and the plugin, and the manual's commands, in real time.
 		go_test integration -parallel=4 ./test/suites/operator ;;
-	full) ## What CI runs in part: the gate against each release as it was built, the guard before 1.36, and a day of noise.
+	full) ## What CI runs in part: the gate against each release as it was built, the guard on all versions and kinds, and a day of noise.
 		go_test integration,release -parallel=4 ./test/suites/compat
-		tags=integration,release named_tests 'guard integration' TestOnAPIServer 'TestADayOfNoisyLoad.*' ;;
+		tags=integration,release named_tests 'guard integration' TestOnAPIServer TestGuardOfKinds 'TestADayOfNoisyLoad.*' ;;
 	rest) ## Every tagged test that no other suite has, such as the plugin's on Prometheus and in Chromium.
 		rest ;;
 	fairness) ## Bursts of a service account's deploy tools, and an overloaded API server.

@@ -29,6 +29,7 @@ import (
 	"example.com/platform/autoscale-operator/test/env/builders"
 	"example.com/platform/autoscale-operator/test/env/install"
 	"example.com/platform/autoscale-operator/test/env/kinds"
+	"example.com/platform/autoscale-operator/test/env/list"
 )
 
 // poolKind has an irregular plural, a second version, and a nested count whose path is not a CEL identifier.
@@ -157,21 +158,32 @@ func (g *guarded) holds() string {
 	return "AutoScaler scaler holds the replica count of " + g.kind.Kind + " " + g.namespace + "/web"
 }
 
+var guardedKinds = append([]workload.Kind{workload.Deployment, poolKind}, kinds.All...)
+
 // eachKind runs a subtest with a new namespace for each kind.
 func eachKind(t *testing.T, sentence string, test func(g *guarded)) {
 	t.Helper()
+	eachOf(t, guardedKinds, sentence, test)
+}
+
+func eachOf(t *testing.T, selected []workload.Kind, sentence string, test func(g *guarded)) {
+	t.Helper()
 	t.Run(sentence, func(t *testing.T) {
-		for _, kind := range append([]workload.Kind{workload.Deployment, poolKind}, kinds.All...) {
+		for _, kind := range selected {
 			t.Run(kind.Kind, func(t *testing.T) { test(newGuarded(t, kind)) })
 		}
 	})
 }
 
-// eachApply is like eachKind, with client-side and with server-side apply.
+// eachApply is like eachKind, with client-side and with server-side apply. CI runs one built-in and one custom kind.
 func eachApply(t *testing.T, sentence string, test func(g *guarded, flags []string)) {
 	t.Helper()
+	selected := []workload.Kind{workload.Deployment, kinds.Cache}
+	if list.Release {
+		selected = guardedKinds
+	}
 	for mode, flags := range applyModes {
-		eachKind(t, sentence+", "+mode, func(g *guarded) { test(g, flags) })
+		eachOf(t, selected, sentence+", "+mode, func(g *guarded) { test(g, flags) })
 	}
 }
 

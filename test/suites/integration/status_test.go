@@ -68,19 +68,17 @@ func TestAStatusIsNotWrittenAtEveryPoll(t *testing.T) {
 func TestADayOfNoisyLoadCausesAtMostOneStatusWriteInFiveMinutes(t *testing.T) {
 	normal := func(r *rand.Rand) float64 { return 0.03 * r.NormFloat64() }
 	within15Percent := func(r *rand.Rand) float64 { return 0.3*r.Float64() - 0.15 }
-	day := 3 * time.Hour
-	if list.Release {
-		day = 24 * time.Hour
-	}
-	for name, tc := range map[string]struct {
+	type load struct {
 		noise       func(*rand.Rand) float64
 		maxReplicas int32
 		length      time.Duration
-	}{
-		"with a little noise":                         {normal, 100, day},
-		"with noise of 15 percent":                    {within15Percent, 100, 3 * time.Hour},
-		"with noise of 15 percent around the maximum": {within15Percent, 60, 3 * time.Hour},
-	} {
+	}
+	loads := map[string]load{"with noise of 15 percent around the maximum": {within15Percent, 60, 3 * time.Hour}}
+	if list.Release {
+		loads["with a little noise"] = load{normal, 100, 24 * time.Hour}
+		loads["with noise of 15 percent"] = load{within15Percent, 100, 3 * time.Hour}
+	}
+	for name, tc := range loads {
 		t.Run(name, func(t *testing.T) {
 			h := newHarness(t)
 			h.manage(60, h.autoscaler().Bounds(2, tc.maxReplicas).Window(300))
