@@ -41,7 +41,7 @@ run_each() {
 		) 2>&1 | tee "$logs/$name.log"
 		status=$?
 		set -o errexit
-		count=$(sed -n 's/^DONE //p' "$logs/$name.log" | sed 's/ in [0-9.]*s$//')
+		count=$(sed -n 's/^DONE //p' "$logs/$name.log" | sed 's/ in [0-9.]*s$//' | paste -s -d ';' - | sed 's/;/; /g')
 		verdict=ok
 		if ((status)); then
 			verdict=FAIL
