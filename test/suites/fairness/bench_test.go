@@ -19,6 +19,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -108,6 +109,41 @@ func TestClientWithoutRetries(t *testing.T) {
 	}
 	require.NoError(t, table.Flush())
 	t.Logf("default limits:\n%s", report.String())
+}
+
+// TestExhaustedRetries reports how many creates of a burst fail despite client-go's ten retries, and sends those again.
+func TestExhaustedRetries(t *testing.T) {
+	const maxDeploys = 6
+	var report strings.Builder
+	table := tabwriter.NewWriter(&report, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(table, "creates at once\tdeploy\tgave way\tqueue full\tother errors\ttook s\texits")
+	for _, creates := range []int{500, 1000, 2000, 4000} {
+		t.Run(fmt.Sprint("of ", creates), func(t *testing.T) {
+			c := start(t, setup{})
+			for deploy := 1; c.storedNames().Len() < creates; deploy++ {
+				require.LessOrEqual(t, deploy, maxDeploys)
+				began := time.Now()
+				var gaveWay, queueFull, other int
+				for _, err := range c.createAtOnce(c.deployer.Config, creates) {
+					switch {
+					case err == nil:
+					case strings.Contains(err.Error(), "no capacity left"):
+						gaveWay++
+					case apierrors.IsTooManyRequests(err):
+						queueFull++
+					default:
+						if other == 0 {
+							t.Logf("the first other error: %v", err)
+						}
+						other++
+					}
+				}
+				fmt.Fprintf(table, "%d\t%d\t%d\t%d\t%d\t%.1f\t%d\n", creates, deploy, gaveWay, queueFull, other, time.Since(began).Seconds(), c.exits())
+			}
+		})
+	}
+	require.NoError(t, table.Flush())
+	t.Logf("small limits:\n%s", report.String())
 }
 
 // withoutRetryAfter hides the header that makes client-go retry.

@@ -20,6 +20,7 @@ import (
 	admissionv1 "k8s.io/api/admission/v1"
 	registrationv1 "k8s.io/api/admissionregistration/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -125,19 +126,33 @@ func TestSlowBurst(t *testing.T) {
 	})
 }
 
-// createAtOnce creates AutoScalers without workloads, and returns the errors.
+// createAtOnce creates the missing ones of n AutoScalers without workloads, and returns the errors.
 func (c *cluster) createAtOnce(config *rest.Config, n int, options ...client.CreateOption) []error {
 	user := c.As(c, config)
+	stored := c.storedNames()
 	errs := make([]error, n)
 	var creating sync.WaitGroup
 	for i := range n {
 		name := fmt.Sprint("service-", i)
+		if stored.Has(name) {
+			continue
+		}
 		creating.Go(func() {
 			errs[i] = user.Create(c.Context(), builders.MakeAutoScaler(c.namespace, name).Target(name).Obj(), options...)
 		})
 	}
 	creating.Wait()
 	return errs
+}
+
+func (c *cluster) storedNames() sets.Set[string] {
+	var stored v1alpha1.AutoScalerList
+	require.NoError(c, c.Client.List(c.Context(), &stored, client.InNamespace(c.namespace)))
+	names := sets.New[string]()
+	for i := range stored.Items {
+		names.Insert(stored.Items[i].Name)
+	}
+	return names
 }
 
 // delayBindings registers a webhook that delays the creation of each ScaleBinding.
