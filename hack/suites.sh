@@ -20,7 +20,7 @@ release=(operator full rest fairness concurrent numbers image hpa draw twin busy
 # CI runs these with the tag integration. The longest come first.
 ci_packages=(./test/suites/{integration,deploytools,compat,chart,guard,docs,alerts,makefile})
 # CI leaves these tests of its packages to the suite "rest". They follow the manual, or repeat with Helm what others check.
-left_to_rest=(TestUpgrades TestRemoveReplicas TestMetricProfilesWithHelm TestEveryValueReachesATemplate TestPipeline)
+left_to_rest=(TestUpgrades TestRemoveReplicas TestMetricProfilesWithHelm TestEveryValueReachesATemplate TestPipeline TestTheAPIServerTakesEveryObject)
 # These have a suite of their own in the release's list. The suite "rest" finds all other packages with tagged tests.
 release_packages=(./test/suites/{operator,fairness,twin,advice,upgrade,keda,gitops,e2e,race,lifecycle} ./test/env/node)
 
@@ -154,7 +154,7 @@ use_apiserver() {
 
 # go_test TAGS ARGUMENT... never uses a cached result. gotestsum counts the tests, and names those that were skipped.
 go_test() {
-	GOGC=${gc_percent:-300} "$gotestsum" --format="${format:-pkgname}" --format-icons=text --jsonfile="$events" --raw-command -- \
+	GOGC=${gc_percent:-${GOGC:-300}} "$gotestsum" --format="${format:-pkgname}" --format-icons=text --jsonfile="$events" --raw-command -- \
 		"$GO" test -json -vet=off -count=1 -timeout="${timeout:-80m}" -tags="$BUILD_TAGS,$1" "${@:2}" ${RUN:+"-run=$RUN"}
 	# go test also passes if a pattern matches nothing, or if every test is skipped.
 	require_passed Test

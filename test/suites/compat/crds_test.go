@@ -206,7 +206,7 @@ func replacements(field string, value any) []variant {
 func TestValidManifests(t *testing.T) {
 	e := env.New(t, env.Own(), env.Operator(), env.Guard(), env.NoAuditLog())
 	sent := map[string]bool{}
-	release.Each(t, func(t *testing.T, commit release.Commit) {
+	eachInThisList(t, func(t *testing.T, commit release.Commit) {
 		t.Helper()
 		for _, manifest := range commit.Manifests(t, "valid") {
 			if sent[manifest.Text()] {

@@ -41,12 +41,13 @@ import (
 	"example.com/platform/autoscale-operator/test/env/chart"
 	"example.com/platform/autoscale-operator/test/env/install"
 	"example.com/platform/autoscale-operator/test/env/kinds"
+	"example.com/platform/autoscale-operator/test/env/list"
 	"example.com/platform/autoscale-operator/test/env/metricsapi"
 )
 
 const (
 	defaultBusyWait = v1alpha1.DefaultMaxBusyWaitSeconds * time.Second
-	// randomWorkloads share the scale-downs that BUSY_SCALE_DOWNS asks for.
+	// randomWorkloads share the scale-downs that BUSY_SCALE_DOWNS asks for. CI runs only the first.
 	randomWorkloads = 4
 )
 
@@ -89,12 +90,18 @@ func TestBusyPods(t *testing.T) {
 		"the loss of a busy pod holds the count":        c.testHoldAfterLoss,
 		"either of two metrics makes a pod busy":        c.testTwoMetrics,
 	}
-	for seed := range uint64(randomWorkloads) {
+	seeds := uint64(1)
+	afterKill := []string{theLoadStays}
+	if list.Release {
+		seeds = randomWorkloads
+		afterKill = append(afterKill, theLoadReturns, theAutoScalerGoes, theThresholdGoes)
+	}
+	for seed := range seeds {
 		cases[fmt.Sprint("random scale-downs with seed ", seed)] = func(t *testing.T) { c.testRandom(t, seed, scaleDowns/randomWorkloads) }
 	}
 	// A scale-down by two pods has four writes: two marks, the count and the status.
 	for writes := range int32(4) {
-		for _, next := range []string{theLoadStays, theLoadReturns, theAutoScalerGoes, theThresholdGoes} {
+		for _, next := range afterKill {
 			if writes == 1 || next == theLoadStays || next == theLoadReturns {
 				cases[fmt.Sprintf("killed after %d writes, and %s", writes+1, next)] = func(t *testing.T) { c.testKilled(t, writes+1, next) }
 			}
