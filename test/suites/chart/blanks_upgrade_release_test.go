@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -114,6 +115,17 @@ func TestUpgradeWithBlankValues(t *testing.T) {
 					assert.False(t, hasClusterRole(t, name+"-edit"))
 				})
 			}
+
+			t.Run("keeps a budget that has the name of the chart's", func(t *testing.T) {
+				r := newRelease(t, "budget")
+				budget := &policyv1.PodDisruptionBudget{ObjectMeta: metav1.ObjectMeta{Namespace: r.name, Name: r.name}}
+				require.NoError(t, admin.Create(t.Context(), budget))
+				const values = "{podDisruptionBudget: {enabled: }, crds: {enabled: false}}"
+				r.deploy(old, values)
+				assert.Contains(t, r.deploy(chartDir, values), "WARNING: podDisruptionBudget.enabled is null or blank")
+				require.NoError(t, admin.Get(t.Context(), client.ObjectKeyFromObject(budget), budget))
+				assert.Zero(t, budget.Spec)
+			})
 
 			t.Run("tells an installer who may not read roles which value to set", func(t *testing.T) {
 				r := newRelease(t, "restricted")
