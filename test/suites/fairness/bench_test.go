@@ -91,11 +91,21 @@ func TestClientWithoutRetries(t *testing.T) {
 	var report strings.Builder
 	table := tabwriter.NewWriter(&report, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(table, "operator\tcreates at once\tfailed\ttook s\texits")
-	versions := []struct{ name, binary string }{{"0.6.3", release.V063.Build(t, "manager")}, {"this one", ""}}
+	versions := []struct {
+		name, binary string
+		flowSchema   bool
+	}{
+		{name: "0.6.3", binary: release.V063.Build(t, "manager")},
+		{name: "this one"},
+		{name: "this one and the FlowSchema", flowSchema: true},
+	}
 	for _, creates := range []int{40, 80, 200} {
 		for _, version := range versions {
 			t.Run(fmt.Sprint(version.name, " with ", creates), func(t *testing.T) {
 				c := start(t, setup{defaultLimits: true, binary: version.binary})
+				if version.flowSchema {
+					c.applyFlowSchema()
+				}
 				config := rest.CopyConfig(c.deployer.Config)
 				config.Wrap(func(next http.RoundTripper) http.RoundTripper { return withoutRetryAfter{next} })
 				began := time.Now()
@@ -116,14 +126,26 @@ func TestExhaustedRetries(t *testing.T) {
 	const maxDeploys = 6
 	var report strings.Builder
 	table := tabwriter.NewWriter(&report, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(table, "creates at once\tdeploy\tgave way\tqueue full\tother errors\ttook s\texits")
-	for _, creates := range []int{500, 1000, 2000, 4000} {
-		t.Run(fmt.Sprint("of ", creates), func(t *testing.T) {
+	fmt.Fprintln(table, "creates at once\tFlowSchema\tdeploy\tgave way\tqueue full\tfailed webhook calls\tother errors\ttook s\texits\tlost Leases")
+	bursts := []struct {
+		creates    int
+		flowSchema bool
+	}{{creates: 500}, {creates: 1000}, {creates: 2000}, {creates: 4000}, {creates: 4000, flowSchema: true}}
+	for _, burst := range bursts {
+		creates := burst.creates
+		name := fmt.Sprint("of ", creates)
+		if burst.flowSchema {
+			name += " with the FlowSchema"
+		}
+		t.Run(name, func(t *testing.T) {
 			c := start(t, setup{})
+			if burst.flowSchema {
+				c.applyFlowSchema()
+			}
 			for deploy := 1; c.storedNames().Len() < creates; deploy++ {
 				require.LessOrEqual(t, deploy, maxDeploys)
 				began := time.Now()
-				var gaveWay, queueFull, other int
+				var gaveWay, queueFull, failedCalls, other int
 				for _, err := range c.createAtOnce(c.deployer.Config, creates) {
 					switch {
 					case err == nil:
@@ -131,6 +153,8 @@ func TestExhaustedRetries(t *testing.T) {
 						gaveWay++
 					case apierrors.IsTooManyRequests(err):
 						queueFull++
+					case strings.Contains(err.Error(), "failed calling webhook"):
+						failedCalls++
 					default:
 						if other == 0 {
 							t.Logf("the first other error: %v", err)
@@ -138,7 +162,8 @@ func TestExhaustedRetries(t *testing.T) {
 						other++
 					}
 				}
-				fmt.Fprintf(table, "%d\t%d\t%d\t%d\t%d\t%.1f\t%d\n", creates, deploy, gaveWay, queueFull, other, time.Since(began).Seconds(), c.exits())
+				fmt.Fprintf(table, "%d\t%t\t%d\t%d\t%d\t%d\t%d\t%.1f\t%d\t%d\n", creates, burst.flowSchema, deploy,
+					gaveWay, queueFull, failedCalls, other, time.Since(began).Seconds(), c.exits(), len(c.logged("leader election lost")))
 			}
 		})
 	}
