@@ -3,6 +3,7 @@
 package guard
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -37,10 +38,24 @@ func TestMorningJobInTheManual(t *testing.T) {
 	require.Contains(t, string(output), "holds the replica count")
 	require.Zero(t, workerCount())
 
-	job := "set -e\n" + strings.ReplaceAll(blocks[i].Text, "production", r.namespace())
+	job := strings.ReplaceAll(blocks[i].Text, "production", r.namespace())
 	for _, when := range []string{"with a workload at 0", "with none at 0"} {
-		r.run(job)
+		r.run("set -e\n" + job)
 		assert.Equal(t, int32(1), workerCount(), when)
 		assert.Equal(t, int32(5), r.count(), when)
 	}
+
+	// failsWithout runs the job, whose requests are forbidden if their command has these words, and expects it to fail.
+	failsWithout := func(words string) {
+		r.run(fmt.Sprintf(`kubectl() {
+			case "$*" in *%q*) command kubectl --as nobody "$@" ;; *) command kubectl "$@" ;; esac
+		}
+		! (%s)`, words, job))
+	}
+	require.NoError(t, e.Client.Create(t.Context(), kinds.New(r.kind, r.namespace(), "api", 0)))
+	r.run("kubectl -n " + r.namespace() + " scale deployment worker --replicas=0")
+	failsWithout("get deployments")
+	require.Zero(t, workerCount())
+	failsWithout("deployment api")
+	assert.Equal(t, int32(1), workerCount(), "the job goes on after a workload that it cannot start")
 }
