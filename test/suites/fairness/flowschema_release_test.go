@@ -29,7 +29,7 @@ func TestFlowSchemaInTheManual(t *testing.T) {
 // namespaced and cluster-wide requests, to workload-high.
 func (c *cluster) applyFlowSchema() {
 	c.Helper()
-	require.NoError(c, c.Client.Create(c.Context(), script.Object[flowcontrolv1.FlowSchema](c, "decisions", "FlowSchema")))
+	require.NoError(c, c.Client.Create(c.Context(), script.Object[flowcontrolv1.FlowSchema](c, "troubleshooting", "FlowSchema")))
 
 	var level flowcontrolv1.PriorityLevelConfiguration
 	require.NoError(c, c.Client.Get(c.Context(), client.ObjectKey{Name: "workload-high"}, &level))
