@@ -50,7 +50,7 @@ func TestMorningJobInTheManual(t *testing.T) {
 		r.run(fmt.Sprintf(`kubectl() {
 			case "$*" in *%q*) command kubectl --as nobody "$@" ;; *) command kubectl "$@" ;; esac
 		}
-		! (%s)`, words, job))
+		! ( %s )`, words, job))
 	}
 	require.NoError(t, e.Client.Create(t.Context(), kinds.New(r.kind, r.namespace(), "api", 0)))
 	r.run("kubectl -n " + r.namespace() + " scale deployment worker --replicas=0")
