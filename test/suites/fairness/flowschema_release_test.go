@@ -10,7 +10,6 @@ import (
 	"github.com/stretchr/testify/require"
 	flowcontrolv1 "k8s.io/api/flowcontrol/v1"
 	"k8s.io/client-go/rest"
-	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
@@ -23,6 +22,7 @@ func TestFlowSchemaInTheManual(t *testing.T) {
 	require.NoError(t, c.helm(c.fleet(largeBurst)))
 	c.awaitOwners(largeBurst)
 	c.assertUnharmed()
+	assert.Zero(t, c.stalls(), "no request has to give way")
 }
 
 // applyFlowSchema creates the manual's FlowSchema, and waits until the API server sends the operator's probe, and its
@@ -33,14 +33,12 @@ func (c *cluster) applyFlowSchema() {
 
 	var level flowcontrolv1.PriorityLevelConfiguration
 	require.NoError(c, c.Client.Get(c.Context(), client.ObjectKey{Name: "workload-high"}, &level))
-	config, err := clientcmd.BuildConfigFromFlags("", c.OperatorKubeconfig)
-	require.NoError(c, err)
-	operator, err := rest.HTTPClientFor(config)
+	operator, err := rest.HTTPClientFor(c.Operator)
 	require.NoError(c, err)
 	api := "/apis/" + v1alpha1.GroupVersion.String()
 	for _, path := range []string{"/version", api + "/namespaces/" + c.namespace + "/scalebindings", api + "/metricprofiles"} {
 		require.EventuallyWithT(c, func(ct *assert.CollectT) {
-			request, err := http.NewRequestWithContext(c.Context(), http.MethodGet, config.Host+path, nil)
+			request, err := http.NewRequestWithContext(c.Context(), http.MethodGet, c.Operator.Host+path, nil)
 			require.NoError(ct, err)
 			response, err := operator.Do(request)
 			require.NoError(ct, err)

@@ -45,8 +45,8 @@ func TestMorningJobInTheManual(t *testing.T) {
 		assert.Equal(t, int32(5), r.count(), when)
 	}
 
-	// failsWithout runs the job, whose requests are forbidden if their command has these words, and expects it to fail.
-	failsWithout := func(words string) {
+	// failsIfForbidden runs the job, whose requests are forbidden if their command has these words, and expects it to fail.
+	failsIfForbidden := func(words string) {
 		r.run(fmt.Sprintf(`kubectl() {
 			case "$*" in *%q*) command kubectl --as nobody "$@" ;; *) command kubectl "$@" ;; esac
 		}
@@ -54,8 +54,8 @@ func TestMorningJobInTheManual(t *testing.T) {
 	}
 	require.NoError(t, e.Client.Create(t.Context(), kinds.New(r.kind, r.namespace(), "api", 0)))
 	r.run("kubectl -n " + r.namespace() + " scale deployment worker --replicas=0")
-	failsWithout("get deployments")
+	failsIfForbidden("get deployments")
 	require.Zero(t, workerCount())
-	failsWithout("deployment api")
+	failsIfForbidden("deployment api")
 	assert.Equal(t, int32(1), workerCount(), "the job goes on after a workload that it cannot start")
 }
