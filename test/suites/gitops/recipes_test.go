@@ -71,7 +71,7 @@ func removeReplicasWithKubectl(s *service) {
 func removeReplicas(s *service) {
 	s.begin(scaling, autoscaled().withReplicas(lower))
 	if s.tool.name == helm3.name {
-		s.shell(s.TempDir(), block(s.T, "gitops", "get scaleguards"))
+		s.shell(s.TempDir(), strings.ReplaceAll(block(s.T, "remove-replicas", "get scaleguards"), "/web", "/order-service"))
 	}
 
 	s.deploy(autoscaled())
