@@ -66,7 +66,7 @@ func startStranger(t *testing.T) *stranger {
 	require.NoError(t, err)
 
 	// The reader has exactly the permissions that the manual lists.
-	page, err := os.ReadFile(filepath.Join(checkoutRoot, "docs", "tasks", "recommend.md"))
+	page, err := os.ReadFile(filepath.Join(checkoutRoot, "docs", "reference", "recommend-and-replay.md"))
 	require.NoError(t, err)
 	roles := regexp.MustCompile("(?s)```yaml\n(apiVersion: rbac.*?)```").FindSubmatch(page)
 	require.NotNil(t, roles)
