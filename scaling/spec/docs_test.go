@@ -55,8 +55,8 @@ func TestTheExamplesInTheDocsAreValid(t *testing.T) {
 		"cpu": {Spec: v1alpha1.MetricProfileSpec{Endpoint: "main", Query: "vector(1)", Semantics: v1alpha1.SemanticsTotal}},
 	}
 	var scalers []*v1alpha1.AutoScaler
-	for _, page := range []string{"metric-profiles", "surges", "scale-to-zero", "busy-pods"} {
-		file := "../../docs/tasks/" + page + ".md"
+	for _, page := range []string{"tasks/metric-profiles", "reference/metricprofile", "tasks/surges", "tasks/scale-to-zero", "tasks/busy-pods"} {
+		file := "../../docs/" + page + ".md"
 		for _, text := range examples(t, file) {
 			var kind metav1.TypeMeta
 			require.NoError(t, yaml.Unmarshal([]byte(text), &kind))
@@ -93,9 +93,9 @@ func TestTheExamplesInTheDocsAreValid(t *testing.T) {
 
 func TestEveryFieldIsInTheDocs(t *testing.T) {
 	for file, of := range map[string]reflect.Type{
-		"../../docs/tasks/metric-profiles.md": reflect.TypeFor[v1alpha1.MetricProfileSpec](),
-		"../../docs/tasks/surges.md":          reflect.TypeFor[v1alpha1.Schedule](),
-		"../../docs/tasks/scale-to-zero.md":   reflect.TypeFor[v1alpha1.ScaleToZero](),
+		"../../docs/reference/metricprofile.md": reflect.TypeFor[v1alpha1.MetricProfileSpec](),
+		"../../docs/tasks/surges.md":            reflect.TypeFor[v1alpha1.Schedule](),
+		"../../docs/tasks/scale-to-zero.md":     reflect.TypeFor[v1alpha1.ScaleToZero](),
 	} {
 		text, err := os.ReadFile(file)
 		require.NoError(t, err)

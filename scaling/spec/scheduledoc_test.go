@@ -13,14 +13,14 @@ import (
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 )
 
-var update = flag.Bool("update", false, "write the table of docs/tasks/surges.md")
+var update = flag.Bool("update", false, "write the table of docs/reference/autoscaler.md")
 
 const (
 	tableBegins = "<!-- table: clock-changes -->\n"
 	tableEnds   = "<!-- end -->\n"
 )
 
-// TestTheTableOfClockChangesIsWhatSchedulesDo holds docs/tasks/surges.md to the code.
+// TestTheTableOfClockChangesIsWhatSchedulesDo holds docs/reference/autoscaler.md to the code.
 func TestTheTableOfClockChangesIsWhatSchedulesDo(t *testing.T) {
 	const forward, back = "put forward", "put back"
 	rows := []struct {
@@ -44,7 +44,7 @@ func TestTheTableOfClockChangesIsWhatSchedulesDo(t *testing.T) {
 			r.zone, r.date.Format("2006-01-02"), r.how, r.clocks, r.start, int(r.duration.Minutes()), spans(t, s, from, from.Add(20*time.Hour)))
 	}
 
-	const file = "../../docs/tasks/surges.md"
+	const file = "../../docs/reference/autoscaler.md"
 	text, err := os.ReadFile(file)
 	require.NoError(t, err)
 	before, rest, ok := strings.Cut(string(text), tableBegins)
