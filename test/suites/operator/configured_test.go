@@ -85,7 +85,7 @@ claims: {requirePermission: true}
 		ns.Annotations = map[string]string{"example.com/replica-budget": "100"}
 		require.NoError(t, c.user.Update(t.Context(), &ns))
 		var rules []string
-		eventually(c, "spec.maxReplicas replica-budget, spec.maxReplicas large-needs-approval, spec.behavior scale-down-protection", func() string {
+		eventually(c, "spec.maxReplicas large-needs-approval, spec.maxReplicas replica-budget, spec.behavior scale-down-protection", func() string {
 			err := c.user.Create(t.Context(), c.autoscaler("large").Bounds(1, 200).Obj(), client.DryRunAll)
 			var status apierrors.APIStatus
 			require.ErrorAs(t, err, &status)
