@@ -26,7 +26,7 @@ import (
 var pages = []string{
 	"audit", "autoscaler", "busy-pods", "ci-dry-run", "gitops", "handover", "helm-charts", "install",
 	"manual-takeover", "metric-profiles#Scale on a Prometheus metric", "migration", "runbooks#Back up and restore",
-	"security", "surges", "troubleshooting", "tutorial", "upgrade",
+	"security", "surges", "troubleshooting", "tutorial", "upgrade", "../CHANGELOG",
 }
 
 func page(name string) string { return script.Page(root, name) }
