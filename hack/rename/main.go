@@ -26,7 +26,7 @@ const (
 
 const installWarning = `rename: warning: an existing install keeps the group %s, and this copy ignores its objects.
 Do not upgrade that install with this copy, or nothing will scale its workloads.
-See CONTRIBUTING.md#use-your-own-api-group.
+See docs/getting-started/api-group.md.
 `
 
 // request has the user's choices. An empty one keeps the current name.

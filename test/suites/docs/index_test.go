@@ -18,13 +18,16 @@ const index = "docs/README.md"
 // releasedPaths are named by the messages, help texts, CRDs, alerts, dashboards and chart values of
 // earlier releases.
 var releasedPaths = []string{
+	"CONTRIBUTING.md#use-your-own-api-group",
 	"docs/chart.md#metricprofiles",
 	"docs/concepts/guard.md",
+	"docs/concepts/guard.md#keep-an-hpas-count",
 	"docs/concepts/ownership.md#permissions",
 	"docs/conditions.md",
 	"docs/configuration.md",
 	"docs/configuration.md#deprecated-keys-and-flags",
 	"docs/getting-started/install.md",
+	"docs/getting-started/install.md#an-installation-already-exists",
 	"docs/gitops.md",
 	"docs/guard.md",
 	"docs/install.md",
@@ -40,6 +43,7 @@ var releasedPaths = []string{
 	"docs/rbac.md",
 	"docs/reference/chart.md#metricprofiles",
 	"docs/reference/configuration.md",
+	"docs/reference/configuration.md#certificates",
 	"docs/reference/configuration.md#deprecated-keys-and-flags",
 	"docs/reference/handover-differences.md",
 	"docs/reference/monitoring.md",
@@ -51,6 +55,7 @@ var releasedPaths = []string{
 	"docs/runbooks/",
 	"docs/scale-to-zero.md",
 	"docs/schedules.md",
+	"docs/tasks/audit.md#permissions",
 	"docs/tasks/busy-pods.md",
 	"docs/tasks/gitops.md",
 	"docs/tasks/gitops.md#kustomize",
