@@ -41,7 +41,7 @@ func TestStoredObjects(t *testing.T) {
 		require.NoError(t, yaml.Unmarshal(text, &stored))
 		require.NotEmpty(t, stored)
 		for _, o := range stored {
-			// docs/upgrade.md lists this field of the first release as removed.
+			// CHANGELOG.md lists this field of the first release as removed.
 			unstructured.RemoveNestedField(o.Object, "status", "memory")
 			content := fmt.Sprintf("%#v", o.Object)
 			if opened[content] {
