@@ -48,7 +48,7 @@ type AutoScalerValidator struct {
 	FieldManager string
 	// Namespaces that the operator watches; empty: all.
 	Namespaces []string
-	// Stalls makes requests give way while the API server has no seat for the operator. It may be nil.
+	// Stalls sheds requests while the API server has no seat for the operator. It may be nil.
 	Stalls *StallBreaker
 }
 
@@ -69,16 +69,7 @@ type result struct {
 
 // ValidateCreate implements admission.Validator.
 func (v *AutoScalerValidator) ValidateCreate(ctx context.Context, a *v1alpha1.AutoScaler) (admission.Warnings, error) {
-	if err := v.checkNamespace(a); err != nil {
-		return nil, err
-	}
-	return v.Stalls.admit(ctx, func(ctx context.Context) (admission.Warnings, error) {
-		if a.GenerateName != "" {
-			keepSeat(ctx) // A retry gets another name, so a claim that was cut short would block it.
-		}
-		r, err := v.validateCreate(ctx, a)
-		return v.respond(ctx, a, r, err)
-	})
+	return v.admit(ctx, nil, a)
 }
 
 // ValidateUpdate implements admission.Validator.
@@ -86,24 +77,66 @@ func (v *AutoScalerValidator) ValidateUpdate(ctx context.Context, old, a *v1alph
 	if a.DeletionTimestamp != nil || old.DecodeError == a.DecodeError && apiequality.Semantic.DeepEqual(old.Spec, a.Spec) {
 		return nil, nil
 	}
-	if err := v.checkNamespace(a); err != nil {
-		return nil, err
-	}
-	return v.Stalls.admit(ctx, func(ctx context.Context) (admission.Warnings, error) {
-		if a.Spec.Paused && !wantsNewClaim(old, a) {
-			keepSeat(ctx) // A pause fails open, and a 429 would reject it.
-		}
-		r, err := v.validate(ctx, old, a)
-		if len(r.errs) == 0 && a.Spec.DryRun && v.holds(ctx, old) {
-			r.warnings = append(r.warnings, fmt.Sprintf(warnStopsScaling, targetOf(old).Describe()))
-		}
-		return v.respond(ctx, a, r, err)
-	})
+	return v.admit(ctx, old, a)
 }
 
 // ValidateDelete implements admission.Validator.
 func (v *AutoScalerValidator) ValidateDelete(context.Context, *v1alpha1.AutoScaler) (admission.Warnings, error) {
 	return nil, nil
+}
+
+// admit runs the checks of a new AutoScaler (old is nil) or an update, and then looks up its warnings. A request that
+// is shed during the checks gets a 429. After them, it only loses the warnings that need a lookup.
+func (v *AutoScalerValidator) admit(ctx context.Context, old, a *v1alpha1.AutoScaler) (admission.Warnings, error) {
+	if err := v.checkNamespace(a); err != nil {
+		return nil, err
+	}
+	req, _ := admission.RequestFromContext(ctx) // A call without a request has no user, and is no dry run.
+	ctx, s := v.Stalls.enter(ctx, req.UserInfo.Username, firstPhase(old, a))
+	defer s.leave()
+
+	checked, err := await(ctx, s, func() (result, error) { return v.check(ctx, s, old, a) })
+	if err != nil {
+		return nil, err
+	}
+	if len(checked.errs) > 0 {
+		return checked.warnings, invalidError("AutoScaler", a.Name, checked.errs)
+	}
+
+	// A server-side dry run gets all its warnings or the 429, so that --warnings-as-errors cannot pass unchecked.
+	mayLackWarnings := !isDryRun(req)
+	if mayLackWarnings {
+		s.setPhase(collectsWarnings)
+	}
+	warnings, err := await(ctx, s, func() (admission.Warnings, error) { return v.warnings(ctx, a, checked), nil })
+	if mayLackWarnings && errors.Is(err, errShed) {
+		return v.warningsWithoutLookups(a, checked), nil
+	}
+	return warnings, err
+}
+
+// firstPhase keeps the requests that a 429 would harm from the start.
+func firstPhase(old, a *v1alpha1.AutoScaler) phase {
+	switch {
+	case old == nil && a.GenerateName != "":
+		return mustBeKept // A retry gets another name, so a claim that was cut short would block it.
+	case old != nil && a.Spec.Paused && !wantsNewClaim(old, a):
+		return mustBeKept // A pause fails open, and a 429 would reject it.
+	}
+	return mayBeRejected
+}
+
+// check runs every check, the last of which is the claim. The requester may see its error.
+func (v *AutoScalerValidator) check(ctx context.Context, s *seat, old, a *v1alpha1.AutoScaler) (result, error) {
+	if old == nil {
+		r, err := v.validateCreate(ctx, s, a)
+		return r, publicError(ctx, err)
+	}
+	r, err := v.validate(ctx, s, old, a)
+	if len(r.errs) == 0 && a.Spec.DryRun && v.holds(ctx, old) {
+		r.warnings = append(r.warnings, fmt.Sprintf(warnStopsScaling, targetOf(old).Describe()))
+	}
+	return r, publicError(ctx, err)
 }
 
 // checkNamespace refuses an AutoScaler that this operator would not manage. It is called for one only if
@@ -120,14 +153,14 @@ func (v *AutoScalerValidator) checkNamespace(a *v1alpha1.AutoScaler) error {
 // reads that live only if the cache has the name, or a request other than a dry run is not going to claim
 // anything. If the cache does not have a name yet that was just taken, storage refuses the AutoScaler,
 // and its claim ends after the grace period.
-func (v *AutoScalerValidator) validateCreate(ctx context.Context, a *v1alpha1.AutoScaler) (result, error) {
+func (v *AutoScalerValidator) validateCreate(ctx context.Context, s *seat, a *v1alpha1.AutoScaler) (result, error) {
 	if err := v.checkName(ctx, v.Cached, a); err != nil {
 		if err := v.checkName(ctx, v.Live, a); err != nil {
 			return result{}, err
 		}
 	}
 	req, _ := admission.RequestFromContext(ctx) // A call without a request is no dry run.
-	r, err := v.validate(ctx, nil, a)
+	r, err := v.validate(ctx, s, nil, a)
 	if err == nil && !isDryRun(req) && (len(r.errs) > 0 || r.waitWarning != "") {
 		err = v.checkName(ctx, v.Live, a)
 	}
@@ -147,7 +180,7 @@ func (v *AutoScalerValidator) checkName(ctx context.Context, reader client.Reade
 
 // validate checks a new AutoScaler (old is nil) or an update. If a asks for a workload that old does
 // not ask for, it claims that one. Other updates may keep the errors of old.
-func (v *AutoScalerValidator) validate(ctx context.Context, old, a *v1alpha1.AutoScaler) (r result, err error) {
+func (v *AutoScalerValidator) validate(ctx context.Context, s *seat, old, a *v1alpha1.AutoScaler) (r result, err error) {
 	if r.errs, err = v.validateSpec(ctx, a); err != nil {
 		return r, err
 	}
@@ -172,7 +205,7 @@ func (v *AutoScalerValidator) validate(ctx context.Context, old, a *v1alpha1.Aut
 		return r, err
 	}
 	if newClaim {
-		err = v.claim(ctx, a, &r)
+		err = v.claim(ctx, s, a, &r)
 	}
 	return r, err
 }
@@ -198,22 +231,20 @@ func (v *AutoScalerValidator) limitPerTarget(ctx context.Context, old, a *v1alph
 	return err
 }
 
-// respond does not show the requester what the API server answered to the operator.
-func (v *AutoScalerValidator) respond(ctx context.Context, a *v1alpha1.AutoScaler, r result, err error) (admission.Warnings, error) {
+// publicError does not show the requester what the API server answered to the operator.
+func publicError(ctx context.Context, err error) error {
 	var invalid *binding.InvalidBindingError
 	var taken takenError
 	switch {
+	case err == nil:
+		return nil
 	case errors.As(err, &invalid):
-		return nil, apierrors.NewInternalError(invalid)
+		return apierrors.NewInternalError(invalid)
 	case errors.As(err, &taken):
-		return nil, taken.error
-	case err != nil:
-		log.FromContext(ctx).Error(err, "an AutoScaler could not be validated")
-		return nil, apierrors.NewInternalError(errors.New("the operator could not read other objects or write the ScaleBinding; try again, or see its log"))
-	case len(r.errs) > 0:
-		return r.warnings, invalidError("AutoScaler", a.Name, r.errs)
+		return taken.error
 	}
-	return v.warnings(ctx, a, r), nil
+	log.FromContext(ctx).Error(err, "an AutoScaler could not be validated")
+	return apierrors.NewInternalError(errors.New("the operator could not read other objects or write the ScaleBinding; try again, or see its log"))
 }
 
 // get reads live if the cache does not have the object yet.

@@ -18,7 +18,7 @@ import (
 
 // claim makes a the owner of its target's replica count, for the UID that is about to be stored. If
 // the request is a dry run or will be refused, it only looks for a conflict. A kind that is not enabled has none.
-func (v *AutoScalerValidator) claim(ctx context.Context, a *v1alpha1.AutoScaler, r *result) error {
+func (v *AutoScalerValidator) claim(ctx context.Context, s *seat, a *v1alpha1.AutoScaler, r *result) error {
 	if _, enabled := v.Kinds.Find(targetOf(a).GroupKind()); !enabled || r.waitWarning != "" && v.Access == nil {
 		return nil
 	}
@@ -47,11 +47,14 @@ func (v *AutoScalerValidator) claim(ctx context.Context, a *v1alpha1.AutoScaler,
 		return err
 	}
 	c.HasBinding = err == nil
+	if takeover.mayBeRetry {
+		s.setPhase(mustBeKept)
+	}
 	claimed, err := v.Arbiter.Claim(ctx, c)
 	if err != nil {
 		return v.addConflict(ctx, a, r, err)
 	}
-	keepSeat(ctx) // Its retry would have to claim again.
+	s.setPhase(mustBeKept) // Its retry would have to claim again.
 	return takeover.recheck(ctx, claimed, r)
 }
 

@@ -3,7 +3,7 @@
 //   - [AutoScalerValidator] refuses invalid AutoScalers and a second one for the same workload.
 //   - [AutoScalerDefaulter] sets the platform's defaults.
 //   - [MetricProfileValidator] refuses invalid MetricProfiles.
-//   - [StallBreaker] asks part of a burst to retry when the API server has no seat left for the claims.
+//   - [StallBreaker] sheds part of a burst when the API server has no seat left for the operator.
 //
 // `kubectl scale` is refused by the API server itself, with the ValidatingAdmissionPolicies in the chart's
 // templates/guard.yaml. The chart registers these webhooks in templates/webhooks.yaml.

@@ -34,6 +34,9 @@ type takeover struct {
 	reviewed bool
 	// epoch of the binding after a claim that needs no permission.
 	epoch int64
+	// mayBeRetry is set if an earlier attempt may have been shed after its claim. After a second such claim, the
+	// last owner would be unknown, and the next retry would need the permission.
+	mayBeRetry bool
 }
 
 // authorizeTakeover adds an error if a follows another AutoScaler, or waits for one, without the
@@ -55,11 +58,7 @@ func (v *AutoScalerValidator) authorizeTakeover(ctx context.Context, a *v1alpha1
 	case first != nil:
 		t.previous = fmt.Sprintf("is awaited by AutoScaler %q", first.Name)
 	case !follows:
-		if b.Spec.Epoch == 1 && !b.OwnerStored() {
-			// This may be the retry of a request that gave way after its claim. After a second such claim,
-			// the last owner would be unknown, and the next retry would need the permission.
-			keepSeat(ctx)
-		}
+		t.mayBeRetry = b.Spec.Epoch == 1 && !b.OwnerStored()
 		t.epoch = b.Spec.Epoch + 1
 		return t, nil
 	}

@@ -36,6 +36,15 @@ func (v *AutoScalerValidator) warnings(ctx context.Context, a *v1alpha1.AutoScal
 	return slices.Concat(v.metricWarnings(ctx, a), v.orderWarnings(a), v.verticalWarnings(ctx, a), warnings, v.targetWarnings(ctx, a), specWarnings(a, v.Arbiter.Clock.Now()), r.warnings)
 }
 
+// warningsWithoutLookups are those that follow from the spec and from the checks.
+func (v *AutoScalerValidator) warningsWithoutLookups(a *v1alpha1.AutoScaler, r result) admission.Warnings {
+	var waits []string
+	if r.waitWarning != "" {
+		waits = append(waits, r.waitWarning)
+	}
+	return slices.Concat(v.orderWarnings(a), waits, specWarnings(a, v.Arbiter.Clock.Now()), r.warnings)
+}
+
 // holds reports whether the cache knows an AutoScaler as the owner of its workload's replica count.
 func (v *AutoScalerValidator) holds(ctx context.Context, a *v1alpha1.AutoScaler) bool {
 	var b v1alpha1.ScaleBinding

@@ -2,19 +2,20 @@ package webhook
 
 import (
 	"context"
+	"errors"
 
 	"github.com/go-logr/logr"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 )
 
-// withQuietLog returns a context whose logger drops errors once the request has given way. They follow from the
+// withQuietLog returns a context whose logger drops errors once the request has been shed. They follow from the
 // cancellation, and client-go logs some of them itself.
 func withQuietLog(ctx context.Context) context.Context {
 	logger := log.FromContext(ctx)
 	if logger.GetSink() == nil {
 		return ctx
 	}
-	return log.IntoContext(ctx, logger.WithSink(quietSink{logger.GetSink(), func() bool { return gaveWay(ctx) }}))
+	return log.IntoContext(ctx, logger.WithSink(quietSink{logger.GetSink(), func() bool { return errors.Is(context.Cause(ctx), errShed) }}))
 }
 
 type quietSink struct {

@@ -3,6 +3,7 @@ package webhook
 import (
 	"context"
 	"fmt"
+	"net/http"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -14,10 +15,13 @@ import (
 	"github.com/stretchr/testify/require"
 	admissionv1 "k8s.io/api/admission/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/client-go/kubernetes/scheme"
+	restfake "k8s.io/client-go/rest/fake"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 	"sigs.k8s.io/controller-runtime/pkg/log"
+	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
@@ -34,6 +38,8 @@ type crowd struct {
 	freed    chan struct{}
 	// hasSeats lets the probe through while the other requests wait.
 	hasSeats bool
+	// latency is how long the API server takes for the ping and the probe, apart from the wait for a seat.
+	latency time.Duration
 	// ignoresCancellation makes requests wait as they do for the lock of a RESTMapper.
 	ignoresCancellation bool
 	probes, errors      atomic.Int32
@@ -47,7 +53,7 @@ func inCrowd(t *testing.T, name, waitsFor string, test func(*crowd)) {
 			t.Helper()
 			c := &crowd{T: t, stored: store(t, profile()), waitsFor: waitsFor, freed: make(chan struct{})}
 			c.validator = validator(t, store(t, profile()), interceptor.NewClient(c.stored, interceptor.Funcs{Get: c.get, Create: c.create, Update: c.update}))
-			c.validator.Stalls = &StallBreaker{clock: clock.RealClock{}, probe: c.probe}
+			c.validator.Stalls = &StallBreaker{clock: clock.RealClock{}, probe: c.probe, ping: c.ping}
 			test(c)
 			c.outcomes()
 			c.pass(time.Minute)
@@ -73,6 +79,14 @@ func (c *crowd) probe(ctx context.Context) {
 	c.probes.Add(1)
 	if !c.hasSeats {
 		_ = c.wait(ctx, c.waitsFor)
+	}
+	c.ping(ctx)
+}
+
+func (c *crowd) ping(ctx context.Context) {
+	select {
+	case <-ctx.Done():
+	case <-time.After(c.latency):
 	}
 }
 
@@ -135,12 +149,23 @@ func (c *crowd) burst(n int, changes ...func(*admissionv1.AdmissionRequest)) {
 	}
 }
 
+// change sends an update of web, which needs no claim. Its lookup of the workload waits for a "read". The result
+// has its warnings once it has ended.
+func (c *crowd) change(to *v1alpha1.AutoScaler, changes ...func(*admissionv1.AdmissionRequest)) *admission.Warnings {
+	warnings := new(admission.Warnings)
+	c.send(func(ctx context.Context) (err error) {
+		*warnings, err = c.validator.ValidateUpdate(ctx, builders.MakeAutoScaler("ns", "web").Obj(), to)
+		return err
+	}, changes...)
+	return warnings
+}
+
 func (c *crowd) pass(d time.Duration) {
 	<-time.After(d)
 	synctest.Wait()
 }
 
-// outcomes ends the stall, and returns a character for each request: + if it was admitted, - if it gave way.
+// outcomes ends the stall, and returns a character for each request: + if it was admitted, - if it was rejected.
 func (c *crowd) outcomes() (all string) {
 	select {
 	case <-c.freed:
@@ -167,7 +192,7 @@ func TestStallBreaker(t *testing.T) {
 	const firstProbe = 3 * checkInterval
 	const firstStall = firstProbe + probePatience
 
-	inCrowd(t, "turns away the older half of a stall", "write", func(c *crowd) {
+	inCrowd(t, "rejects the older half of a stall", "write", func(c *crowd) {
 		c.burst(6)
 		c.pass(firstStall)
 		assert.Equal(c, "---+++", c.outcomes())
@@ -192,8 +217,8 @@ func TestStallBreaker(t *testing.T) {
 		pause time.Duration
 		want  string
 	}{
-		"gives way sooner when the same burst stalls again": {time.Second, "-+-+"},
-		"is patient again with a later burst":               {burstTime, "-+++"},
+		"sheds sooner when the same burst stalls again": {time.Second, "-+-+"},
+		"is patient again with a later burst":           {burstTime, "-+++"},
 	} {
 		inCrowd(t, name, "read", func(c *crowd) {
 			c.burst(2, dryRun)
@@ -207,7 +232,7 @@ func TestStallBreaker(t *testing.T) {
 		})
 	}
 
-	inCrowd(t, "neither probes for a lone request nor turns it away", "write", func(c *crowd) {
+	inCrowd(t, "neither probes for a lone request nor rejects it", "write", func(c *crowd) {
 		c.burst(1)
 		c.pass(time.Minute)
 		assert.Equal(c, "+", c.outcomes())
@@ -229,6 +254,37 @@ func TestStallBreaker(t *testing.T) {
 		assert.Equal(c, "++++++", c.outcomes())
 	})
 
+	inCrowd(t, "leaves a burst alone on a slow API server that has seats", "write", func(c *crowd) {
+		c.hasSeats = true
+		c.latency = 3 * probePatience
+		c.burst(6)
+		c.pass(time.Minute)
+		assert.Equal(c, "++++++", c.outcomes())
+	})
+
+	const latency = 2 * time.Second
+	for name, tc := range map[string]struct {
+		wait time.Duration
+		want string
+	}{
+		"gives the probe as much longer as the ping has taken": {firstStall + latency - time.Millisecond, "++++++"},
+		"ends a stall on a slow API server":                    {firstStall + latency, "---+++"},
+	} {
+		inCrowd(t, name, "write", func(c *crowd) {
+			c.latency = latency
+			c.burst(6)
+			c.pass(tc.wait)
+			assert.Equal(c, tc.want, c.outcomes())
+		})
+	}
+
+	inCrowd(t, "rejects nothing while the ping hangs", "write", func(c *crowd) {
+		c.latency = time.Hour
+		c.burst(6)
+		c.pass(time.Minute)
+		assert.Equal(c, "++++++", c.outcomes())
+	})
+
 	inCrowd(t, "is not misled by a request that finishes meanwhile", "write", func(c *crowd) {
 		c.burst(4)
 		c.pass(firstStall / 2)
@@ -237,7 +293,7 @@ func TestStallBreaker(t *testing.T) {
 		assert.Equal(c, "--+++", c.outcomes())
 	})
 
-	inCrowd(t, "turns away a request that does not notice its cancellation", "read", func(c *crowd) {
+	inCrowd(t, "rejects a request that does not notice its cancellation", "read", func(c *crowd) {
 		c.ignoresCancellation = true
 		c.burst(2, dryRun)
 		c.pass(firstStall)
@@ -250,51 +306,105 @@ func TestStallBreaker(t *testing.T) {
 		assert.True(c, apierrors.IsInternalError(c.creation("web")(log.IntoContext(request(c.T, fromDeployTool), logr.Discard()))))
 	})
 
-	inCrowd(t, "turns no person away", "write", func(c *crowd) {
+	inCrowd(t, "rejects no person's request", "write", func(c *crowd) {
 		c.burst(6, func(r *admissionv1.AdmissionRequest) { r.UserInfo.Username = "on-call" })
 		c.pass(time.Minute)
 		assert.Equal(c, "++++++", c.outcomes())
 	})
 
-	inCrowd(t, "turns away server-side dry runs", "read", func(c *crowd) {
+	inCrowd(t, "rejects server-side dry runs", "read", func(c *crowd) {
 		c.burst(4, dryRun)
 		c.pass(firstStall)
 		assert.Equal(c, "--++", c.outcomes())
 	})
 
-	inCrowd(t, "does not admit a request whose lookup for a warning it has canceled", "read", func(c *crowd) {
-		for _, name := range []string{"first", "second"} {
-			c.send(c.creation(name, func(a *v1alpha1.AutoScaler) { a.Spec.DryRun = true }))
-		}
-		c.pass(firstStall)
+	fixed := builders.MakeAutoScaler("ns", "web").Bounds(3, 3).Obj()
+	for name, ignoresCancellation := range map[string]bool{
+		"admits checked requests with the warnings that need no lookup": false,
+		"admits them even if their lookups do not notice":               true,
+	} {
+		inCrowd(t, name, "read", func(c *crowd) {
+			c.ignoresCancellation = ignoresCancellation
+			first, second := c.change(fixed), c.change(fixed)
+			c.pass(firstStall)
+			require.Len(c, c.responses[1], 1, "responses to the second request")
+			assert.Equal(c, "++", c.outcomes())
+			require.Len(c, *first, 1)
+			assert.Contains(c, (*first)[0], "minReplicas")
+			assert.Equal(c, *first, *second)
+		})
+	}
+
+	inCrowd(t, "keeps the lookups if a stall ends by itself", "read", func(c *crowd) {
+		first, _ := c.change(fixed), c.change(fixed)
+		c.pass(firstStall - time.Millisecond)
+		require.Equal(c, "++", c.outcomes())
+		assert.Contains(c, *first, fmt.Sprintf(warnTargetMissing, `Deployment "web"`, "ns"))
+	})
+
+	inCrowd(t, "gives a server-side dry run all its warnings or the 429", "read", func(c *crowd) {
+		_, second := c.change(fixed, dryRun), c.change(fixed, dryRun)
+		c.pass(time.Minute)
+		require.Equal(c, "-+", c.outcomes())
+		assert.Contains(c, *second, fmt.Sprintf(warnTargetMissing, `Deployment "web"`, "ns"))
+	})
+
+	for name, tc := range map[string]struct {
+		wait time.Duration
+		want string
+	}{
+		"rejects nothing in a round in which it can admit a request": {firstStall, "+++"},
+		"rejects in the next round if that was not enough":           {firstStall + checkInterval, "-++"},
+	} {
+		inCrowd(t, name, "read", func(c *crowd) {
+			c.burst(2, dryRun)
+			c.change(fixed)
+			c.pass(tc.wait)
+			assert.Equal(c, tc.want, c.outcomes())
+		})
+	}
+
+	inCrowd(t, "does not admit a request whose check still waits for a lookup", "read", func(c *crowd) {
+		uncached := builders.MakeAutoScaler("ns", "web").Obj()
+		uncached.Spec.Metrics[0].MetricProfileRef = "uncached"
+		c.change(uncached)
+		c.change(uncached)
+		c.pass(time.Minute)
 		assert.Equal(c, "-+", c.outcomes())
 	})
 
-	inCrowd(t, "does not turn away a request that knows its claim is stored", "read", func(c *crowd) {
+	inCrowd(t, "does not reject a request that knows its claim is stored", "read", func(c *crowd) {
 		c.burst(4)
 		c.pass(time.Minute)
 		assert.Equal(c, "++++", c.outcomes())
 	})
 
-	inCrowd(t, "does not turn away a pause", "read", func(c *crowd) {
-		c.send(func(ctx context.Context) error {
-			web := builders.MakeAutoScaler("ns", "web")
-			_, err := c.validator.ValidateUpdate(ctx, web.Obj(), web.Paused().Obj())
-			return err
-		})
+	inCrowd(t, "does not reject a pause whose check waits", "read", func(c *crowd) {
+		paused := builders.MakeAutoScaler("ns", "web").Paused().Obj()
+		paused.Spec.Metrics[0].MetricProfileRef = "uncached"
+		c.change(paused)
 		c.burst(1, dryRun)
 		c.pass(time.Minute)
 		assert.Equal(c, "+-", c.outcomes())
 	})
 
-	inCrowd(t, "does not turn away a generated name, whose claim would block its retry", "response", func(c *crowd) {
+	inCrowd(t, "admits pauses before their webhook fails open", "read", func(c *crowd) {
+		paused := builders.MakeAutoScaler("ns", "web").Paused().Obj()
+		c.change(paused)
+		c.change(paused)
+		c.pass(firstStall)
+		assert.Len(c, c.responses[1], 1, "responses to the second request")
+		assert.Equal(c, "++", c.outcomes())
+	})
+
+	inCrowd(t, "does not reject a generated name, whose claim would block its retry", "response", func(c *crowd) {
 		c.send(c.creation("web-x7k2p", generated))
 		c.burst(1)
 		c.pass(time.Minute)
 		assert.Equal(c, "+-", c.outcomes())
 	})
 
-	inCrowd(t, "admits the retry of a request that gave way after its claim", "response", func(c *crowd) {
+	inCrowd(t, "admits the retry of a request that was rejected after its claim", "response", func(c *crowd) {
 		c.send(c.creation("older", generated))
 		for range 3 {
 			c.send(c.creation("web"))
@@ -333,5 +443,19 @@ func TestStallBreaker(t *testing.T) {
 		assert.ErrorContains(c, other(request(c.T)), `needs the verb "claim"`)
 		c.send(c.creation("web"))
 		assert.Equal(c, "+-+", c.outcomes())
+	})
+}
+
+func TestNewStallBreaker(t *testing.T) {
+	t.Run("takes any response to the ping for its answer", func(t *testing.T) {
+		var paths []string
+		api := &restfake.RESTClient{NegotiatedSerializer: scheme.Codecs, Client: restfake.CreateHTTPClient(func(r *http.Request) (*http.Response, error) {
+			paths = append(paths, r.URL.Path)
+			return &http.Response{StatusCode: http.StatusServiceUnavailable, Header: http.Header{"Retry-After": {"0"}}, Body: http.NoBody}, nil
+		})}
+
+		NewStallBreaker(api, clock.RealClock{}).ping(t.Context())
+
+		assert.Equal(t, []string{"/livez"}, paths)
 	})
 }
