@@ -38,12 +38,18 @@ type caches struct {
 	all []*cached
 }
 
+// refusalPatience outlasts the start of an API server, which refuses every request until it has read the roles. After an
+// outage, an informer waits up to a minute before it tries again, and the replica must not be unready for that long.
+const refusalPatience = 30 * time.Second
+
 // cached is the informer of a kind in one namespace, or in all.
 type cached struct {
 	kind     string
 	informer interface{ HasSynced() bool }
-	// watching: the last watch was opened, and none was forbidden since.
+	// watching: the last watch was opened, and no refusal has lasted for refusalPatience since.
 	watching bool
+	// refusedSince is the first of the refusals that have followed each other until now, or zero.
+	refusedSince time.Time
 	// err of the last list or watch.
 	err error
 	// ignored: the kind counts as empty in a forbidden namespace.
@@ -91,6 +97,7 @@ func (c *caches) newInformer(from toolscache.ListerWatcher, obj runtime.Object, 
 			c.mu.Lock()
 			defer c.mu.Unlock()
 			entry.watching, entry.err, entry.ignored = true, nil, false
+			entry.refusedSince = time.Time{}
 			return opened, nil
 		},
 	}, obj, resync, indexers)
@@ -106,7 +113,12 @@ func (c *caches) failed(entry *cached, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	entry.err = err
-	if apierrors.IsForbidden(err) || apierrors.IsUnauthorized(err) {
+	switch {
+	case !apierrors.IsForbidden(err) && !apierrors.IsUnauthorized(err):
+		entry.refusedSince = time.Time{}
+	case entry.refusedSince.IsZero():
+		entry.refusedSince = time.Now()
+	case time.Since(entry.refusedSince) >= refusalPatience:
 		entry.watching = false
 	}
 }

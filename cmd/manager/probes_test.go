@@ -8,6 +8,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/go-logr/logr/funcr"
@@ -99,6 +100,13 @@ func (s *stored) Watch(o metav1.ListOptions) (watch.Interface, error) {
 	return w, nil
 }
 
+// runInBubble runs an informer in virtual time. Its default error handler would wait for a moment in real time.
+func runInBubble(t *testing.T, informer toolscache.SharedIndexInformer) {
+	t.Helper()
+	require.NoError(t, informer.SetWatchErrorHandler(func(*toolscache.Reflector, error) {}))
+	go informer.RunWithContext(t.Context())
+}
+
 func TestFC38AKindThatCannotBeWatchedIsNamedWithThePermissionThatIsMissing(t *testing.T) {
 	deployments := schema.GroupResource{Group: "apps", Resource: "deployments"}
 	cannot := func(verb string) error { return apierrors.NewForbidden(deployments, "", errors.New("cannot "+verb)) }
@@ -110,24 +118,71 @@ func TestFC38AKindThatCannotBeWatchedIsNamedWithThePermissionThatIsMissing(t *te
 		"may not watch": {nil, cannot("watch"), "not synced: Deployment (deployments.apps is forbidden: cannot watch)"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			c, server := &caches{}, &stored{list: tc.list, watch: tc.watch}
-			informer := c.newInformer(server, &appsv1.Deployment{}, 0, toolscache.Indexers{})
-			require.EqualError(t, c.check(), "not synced: Deployment (being listed)")
-			go informer.RunWithContext(t.Context())
-			says := func(want string) func() bool {
-				return func() bool {
-					err := c.check()
-					return want == "" && err == nil || err != nil && err.Error() == want
+			synctest.Test(t, func(t *testing.T) {
+				t.Helper()
+				c, server := &caches{}, &stored{list: tc.list, watch: tc.watch}
+				informer := c.newInformer(server, &appsv1.Deployment{}, 0, toolscache.Indexers{})
+				require.EqualError(t, c.check(), "not synced: Deployment (being listed)")
+				runInBubble(t, informer)
+				says := func(want string) func() bool {
+					return func() bool {
+						err := c.check()
+						return want == "" && err == nil || err != nil && err.Error() == want
+					}
 				}
-			}
-			require.Eventually(t, says(tc.want), 20*time.Second, time.Millisecond)
-			server.allow(nil, nil)
-			require.Eventually(t, says(""), 20*time.Second, time.Millisecond, "the grant is enough")
+				require.Eventually(t, says(tc.want), 20*time.Second, time.Millisecond)
+				server.allow(nil, nil)
+				require.Eventually(t, says(""), 20*time.Second, time.Millisecond, "the grant is enough")
 
-			server.allow(nil, errors.New("connection refused"))
-			require.Never(t, func() bool { return c.check() != nil }, 100*time.Millisecond, 5*time.Millisecond, "an API server that restarts")
-			server.allow(nil, cannot("watch"))
-			require.Eventually(t, says("not synced: Deployment (deployments.apps is forbidden: cannot watch)"), 20*time.Second, time.Millisecond, "taken away later")
+				server.allow(nil, errors.New("connection refused"))
+				require.Never(t, func() bool { return c.check() != nil }, 100*time.Millisecond, 5*time.Millisecond, "an API server that restarts")
+				server.allow(nil, cannot("watch"))
+				require.Eventually(t, says("not synced: Deployment (deployments.apps is forbidden: cannot watch)"), 2*time.Minute, time.Second, "taken away later")
+			})
+		})
+	}
+}
+
+func TestCachesAfterAnOutage(t *testing.T) {
+	down := errors.New("connection refused")
+	forbidden := apierrors.NewForbidden(schema.GroupResource{Group: "apps", Resource: "deployments"}, "", errors.New("cannot watch"))
+	// period is a time in which the API server answers every request with an error.
+	type period struct {
+		err    error
+		length time.Duration
+	}
+	starting := period{forbidden, refusalPatience - time.Second}
+	for name, tc := range map[string]struct {
+		periods    []period
+		staysReady bool
+	}{
+		"stay ready while an API server reads the roles": {[]period{{down, 5 * time.Second}, starting}, true},
+		"stay ready if it has to start twice":            {[]period{starting, {down, 2 * time.Minute}, starting, {down, 2 * time.Minute}, starting}, true},
+		"stay ready through one restart after another":   {[]period{starting, {nil, 2 * time.Minute}, starting}, true},
+		"become unready if the roles are gone":           {[]period{{down, 5 * time.Minute}, {forbidden, 3 * time.Minute}}, false},
+		"become unready if the token is rejected":        {[]period{{apierrors.NewUnauthorized(""), 2 * time.Minute}}, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				t.Helper()
+				c, server := &caches{}, &stored{}
+				runInBubble(t, c.newInformer(server, &appsv1.Deployment{}, 0, toolscache.Indexers{}))
+				isReady := func() bool { return c.check() == nil }
+				require.Eventually(t, isReady, time.Minute, time.Second)
+
+				stayedReady := true
+				for _, p := range tc.periods {
+					server.allow(p.err, p.err)
+					for range p.length / time.Second {
+						<-time.After(time.Second)
+						stayedReady = stayedReady && isReady()
+					}
+				}
+				assert.Equal(t, tc.staysReady, stayedReady)
+
+				server.allow(nil, nil)
+				assert.Eventually(t, isReady, 2*time.Minute, time.Second)
+			})
 		})
 	}
 }
