@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds an archive of the kubectl plugin for each platform, and prints its path:
 #
-#	hack/plugin-archive.sh bin v0.7.0 linux/amd64 darwin/arm64
+#	hack/plugin-archive.sh bin v0.7.1 linux/amd64 darwin/arm64
 #
 # The archives depend only on the commit, the version and the Go version. The script needs GNU tar.
 set -o errexit -o nounset -o pipefail

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Publishes the files that hack/release.sh has built and checked in dist/:
 #
-#	hack/publish.sh v0.7.0
+#	hack/publish.sh v0.7.1
 #
 # The image goes to the repository that the packaged chart names, the chart to /charts below that, and all files to
 # a GitHub release. It needs skopeo, helm and gh, logged in. In a GitHub workflow, it sets the outputs image and digest.

@@ -208,7 +208,8 @@ certificates:
 crds:
   # Whether the release installs and upgrades the CRDs. Enable it in one release per cluster.
   enabled: true
-  # Whether to keep the CRDs, and therefore all AutoScalers, when the release is uninstalled.
+  # Whether to keep the CRDs, and therefore all AutoScalers. If false, Helm deletes them whenever they leave the
+  # release, even in an upgrade or a rollback, so set that only in a throwaway cluster.
   keep: true
 
 metrics:

@@ -34,13 +34,14 @@ const (
 	V061          Commit = "81205fa1"
 	V062          Commit = "ee21fea5"
 	V063          Commit = "83adcf70"
+	V070          Commit = "11630ade"
 )
 
 // Latest is the newest release.
-const Latest = V063
+const Latest = V070
 
 // All lists the releases, oldest first.
-var All = []Commit{CommitC90413b, CommitA57352c, Commit11455b0, V020, V030, V040, V050, V060, V061, V062, V063}
+var All = []Commit{CommitC90413b, CommitA57352c, Commit11455b0, V020, V030, V040, V050, V060, V061, V062, V063, V070}
 
 // Each runs a subtest for each release.
 func Each(t *testing.T, test func(*testing.T, Commit)) {
