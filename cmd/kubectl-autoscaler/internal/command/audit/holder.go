@@ -11,9 +11,9 @@ import (
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 )
 
-// metricsPatience is how long an AutoScaler may lack a metric before it is failing, so that a restart of Prometheus
-// fails no pipeline.
-const metricsPatience = 5 * time.Minute
+// holderPatience is how long an AutoScaler may lack a metric or not be ready before it is failing, so that a restart of
+// Prometheus or an upgrade of the operator fails no pipeline.
+const holderPatience = 5 * time.Minute
 
 // activeHolder returns the AutoScaler that should be scaling the workload now, or nil.
 func (f *facts) activeHolder() *v1alpha1.AutoScaler {
@@ -33,12 +33,20 @@ func (f *facts) isStopped() bool {
 	return f.target.replicas == 0 && f.target.noCount == "" && !isIdle
 }
 
-// isUnhealthy selects the conditions that addHolderHealth reports.
+// isUnhealthy selects the conditions that addHolderHealth reads.
 func isUnhealthy(c metav1.Condition) bool {
 	if c.Type == v1alpha1.ConditionMetricsAvailable {
 		return c.Status != metav1.ConditionTrue && c.Reason != v1alpha1.ReasonNotEvaluated
 	}
-	return c.Type == v1alpha1.ConditionReady && c.Status == metav1.ConditionFalse
+	return (c.Type == v1alpha1.ConditionReady || c.Type == v1alpha1.ConditionAbleToScale) && c.Status == metav1.ConditionFalse
+}
+
+// hasLasted reports whether no condition with this reason is recent. Ready alone does not tell, because it keeps its
+// time when only its reason changes, but the condition whose reason it repeats has a time of its own.
+func hasLasted(a *v1alpha1.AutoScaler, reason string, now time.Time) bool {
+	return !slices.ContainsFunc(a.Status.Conditions, func(c metav1.Condition) bool {
+		return c.Reason == reason && now.Sub(c.LastTransitionTime.Time) < holderPatience
+	})
 }
 
 // addHolderHealth says why the count of a held workload does not follow its load. It relies on trimAutoScaler, which
@@ -51,8 +59,11 @@ func (e *Entry) addHolderHealth(f *facts) {
 	metrics := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionMetricsAvailable)
 	ready := meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionReady)
 	switch {
-	case metrics != nil && metrics.Status == metav1.ConditionFalse && f.now.Sub(metrics.LastTransitionTime.Time) >= metricsPatience:
+	case metrics != nil && metrics.Status == metav1.ConditionFalse && f.now.Sub(metrics.LastTransitionTime.Time) >= holderPatience:
 		e.add(Finding{Failing, fmt.Sprintf("AutoScaler/%s is failing: %s", a.Name, describeCondition(*metrics))}, false)
+	// Pods that cannot be created, as with a full quota, fail no HPA either.
+	case ready != nil && ready.Reason != v1alpha1.ReasonReplicaFailure && hasLasted(a, ready.Reason, f.now):
+		e.add(Finding{Failing, fmt.Sprintf("AutoScaler/%s is failing: %s", a.Name, describeCondition(*ready))}, false)
 	case metrics != nil:
 		e.Why = append(e.Why, fmt.Sprintf("AutoScaler %s lacks a metric: %s", a.Name, describeCondition(*metrics)))
 	case ready != nil && e.State == Held: // a contested workload has its reason already

@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding"
 )
 
 func TestHolderHealth(t *testing.T) {
@@ -30,9 +31,6 @@ func TestHolderHealth(t *testing.T) {
 		"is only shown while it is unknown": {
 			func(f *facts) { condition(f).Status = metav1.ConditionUnknown }, "AutoScaler web lacks a metric: MetricsAvailable=Unknown NoData",
 		},
-		"is only shown for another cause": {
-			func(f *facts) { condition(f).Type = v1alpha1.ConditionReady }, "AutoScaler web is not ready: Ready=False NoData",
-		},
 		"says nothing of valid metrics":        {func(f *facts) { condition(f).Status = metav1.ConditionTrue }, ""},
 		"does not fail in a pause":             {pauseUntil(noon.Add(time.Second)), ""},
 		"fails once the pause has ended":       {pauseUntil(noon), failing},
@@ -49,6 +47,61 @@ func TestHolderHealth(t *testing.T) {
 			holder.Status.Conditions = []metav1.Condition{{
 				Type: v1alpha1.ConditionMetricsAvailable, Status: metav1.ConditionFalse, Reason: "NoData", LastTransitionTime: metav1.NewTime(noon.Add(-5 * time.Minute)),
 			}}
+			f := &facts{target: aDeployment(), binding: aBinding(v1alpha1.PhaseHeld), autoscalers: []*v1alpha1.AutoScaler{holder}, now: noon}
+			tc.change(f)
+			*holder = *trimAutoScaler(holder)
+
+			e := newEntry(f)
+
+			assert.Equal(t, tc.why, strings.Join(e.Why, "; "))
+			assert.Equal(t, strings.Contains(tc.why, failing), report{entries: []Entry{e}}.has("failing"))
+		})
+	}
+}
+
+func TestHolderReadiness(t *testing.T) {
+	const (
+		failing = "AutoScaler/web is failing: Ready=False Forbidden"
+		shown   = "AutoScaler web is not ready: Ready=False "
+	)
+	falseFor := func(age time.Duration, kind, reason string) metav1.Condition {
+		return metav1.Condition{Type: kind, Status: metav1.ConditionFalse, Reason: reason, LastTransitionTime: metav1.NewTime(noon.Add(-age))}
+	}
+	has := func(conditions ...metav1.Condition) func(*facts) {
+		return func(f *facts) { f.autoscalers[0].Status.Conditions = conditions }
+	}
+	ready := falseFor(5*time.Minute, v1alpha1.ConditionReady, v1alpha1.ReasonForbidden)
+	unable := falseFor(5*time.Minute, v1alpha1.ConditionAbleToScale, v1alpha1.ReasonForbidden)
+	for name, tc := range map[string]struct {
+		change func(*facts)
+		why    string
+	}{
+		"fails after five minutes":  {func(*facts) {}, failing},
+		"is only shown before that": {func(f *facts) { f.now = noon.Add(-time.Second) }, shown + "Forbidden"},
+		"is only shown for a full quota": {
+			has(falseFor(time.Hour, v1alpha1.ConditionReady, v1alpha1.ReasonReplicaFailure)), shown + "ReplicaFailure",
+		},
+		"does not count the time of an earlier reason": {
+			has(ready, falseFor(time.Second, v1alpha1.ConditionAbleToScale, v1alpha1.ReasonForbidden)), shown + "Forbidden",
+		},
+		"does not count it for a metric either": {
+			has(falseFor(time.Hour, v1alpha1.ConditionReady, "ProfileNotFound"), falseFor(time.Second, v1alpha1.ConditionMetricsAvailable, "ProfileNotFound")),
+			"AutoScaler web lacks a metric: MetricsAvailable=False ProfileNotFound",
+		},
+		"is not hidden by a metric that has just failed": {
+			has(ready, unable, falseFor(time.Second, v1alpha1.ConditionMetricsAvailable, "NoData")), failing,
+		},
+		"fails alongside an HPA": {
+			func(f *facts) { f.managers = []*manager{aManager(binding.HPAKind, "web", "")} },
+			"AutoScaler web has claimed it, and HorizontalPodAutoscaler/web targets it; " + failing,
+		},
+		"says nothing while it is unknown":     {func(f *facts) { f.autoscalers[0].Status.Conditions[0].Status = metav1.ConditionUnknown }, ""},
+		"does not fail in a pause":             {func(f *facts) { f.autoscalers[0].Spec.Paused = true }, ""},
+		"does not fail for a stopped workload": {func(f *facts) { f.target.replicas = 0 }, "stopped: someone scaled it to 0"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			holder := anAutoScaler("web", "a", nil)
+			holder.Status.Conditions = []metav1.Condition{ready, unable}
 			f := &facts{target: aDeployment(), binding: aBinding(v1alpha1.PhaseHeld), autoscalers: []*v1alpha1.AutoScaler{holder}, now: noon}
 			tc.change(f)
 			*holder = *trimAutoScaler(holder)
