@@ -158,7 +158,7 @@ func TestPluginNoticesAnOutage(t *testing.T) {
 	t.Run("notices an uninstall", func(t *testing.T) {
 		result := audit(gone, auditor)
 		assert.Equal(t, 1, result.code)
-		assert.Regexp(t, `^warning: no operator runs: the one in namespace gone-system last ran .* its Deployment is gone`, result.err)
+		assert.Regexp(t, `^warning: no operator runs: the namespace is in no installation's watchNamespaces`, result.err)
 	})
 	t.Run("does not check an operator without leader election", func(t *testing.T) {
 		result := audit(solo, auditor)

@@ -37,7 +37,8 @@ Findings say why an owner does not work. They do not change the state. Except fo
 they are the checks of validate. What could not be checked is named after the summary.
 
   failing          an HPA or a ScaledObject has a failing condition or metric, or an AutoScaler
-                   has lacked a metric for five minutes, or no operator has run for two minutes
+                   has lacked a metric or not been ready for five minutes, or no operator watches
+                   its namespace or has run for two minutes
   sets-replicas    the last applied manifest of an autoscaled workload sets the count
   two-owners       two autoscalers scale one workload, or two HPAs select the same pods
   wrong-target     the reference has the wrong kind or group, or a Rollout replaces the workload

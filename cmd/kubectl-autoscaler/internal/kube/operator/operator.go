@@ -18,7 +18,7 @@ const patience = 2 * time.Minute
 
 // Status is empty if an operator runs.
 type Status struct {
-	// Outage says that no operator runs, and since when.
+	// Outage says that no operator runs, and since when or why.
 	Outage string
 	// WhyUnknown says why it was not checked.
 	WhyUnknown string
@@ -59,6 +59,9 @@ func (in *Installations) statusOf(d deployment) Status {
 	switch {
 	case !d.electsLeader:
 		return Status{WhyUnknown: fmt.Sprintf("the operator in namespace %s has no leader election, and so renews no Lease", d.namespace)}
+	case hasLease && in.isRecent(renewed) && d.isUnready:
+		// Without its permissions an operator is unready and scales nothing, but with an expired certificate it still scales.
+		return Status{WhyUnknown: fmt.Sprintf("the operator in namespace %s has renewed its Lease, but none of its pods is Ready", d.namespace)}
 	case hasLease && in.isRecent(renewed):
 		return Status{}
 	case hasLease:
@@ -95,6 +98,8 @@ func (in *Installations) withoutDeployment(lastDecision time.Time) Status {
 		return Status{}
 	case running > 0:
 		return Status{WhyUnknown: "several Leases have no operator's Deployment to say which namespaces they are for"}
+	case len(in.deployments) > 0 && !slices.ContainsFunc(in.deployments, deployment.mayWatchOthers):
+		return Status{Outage: "no operator runs: the namespace is in no installation's watchNamespaces"}
 	case ended == 0 || isSuperseded:
 		return Status{WhyUnknown: "no operator was found for the namespace: it is not installed, watches other namespaces, or runs outside the cluster without leader election"}
 	}

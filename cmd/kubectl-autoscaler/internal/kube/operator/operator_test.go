@@ -36,6 +36,7 @@ func TestFor(t *testing.T) {
 		day      = 24 * time.Hour
 		stale    = 3 * time.Minute
 		down     = "no operator runs: the one in namespace one last ran at 2026-11-30T11:57:00Z (3m ago)"
+		ignored  = "no operator runs: the namespace is in no installation's watchNamespaces"
 		forShop  = "--watch-namespaces=bank,shop"
 		forOther = "--watch-namespaces=shop-2"
 	)
@@ -44,6 +45,14 @@ func TestFor(t *testing.T) {
 	foreign.Name = "another"
 	helper := aDeployment("one", day)
 	helper.Spec.Template.Spec.Containers = helper.Spec.Template.Spec.Containers[:1]
+	rolledOut := appsv1.DeploymentStatus{Replicas: 2, UpdatedReplicas: 2, ReadyReplicas: 2}
+	rollingOut := appsv1.DeploymentStatus{Replicas: 2, UpdatedReplicas: 1, ReadyReplicas: 1, UnavailableReplicas: 1}
+	unready := appsv1.DeploymentStatus{Replicas: 2, UpdatedReplicas: 2, UnavailableReplicas: 2}
+	withStatus := func(status appsv1.DeploymentStatus, args ...string) *appsv1.Deployment {
+		d := aDeployment("one", day, args...)
+		d.Status = status
+		return d
+	}
 	for name, tc := range map[string]struct {
 		objects         objects
 		decided         time.Time
@@ -56,17 +65,32 @@ func TestFor(t *testing.T) {
 		"ignores a release that was rejected": {objects: objects{aDeployment("one", day), aDeployment("two", day), aLease("two", 0)}},
 		"ignores a Lease that was left":       {objects: objects{aLease("one", day), aDeployment("two", day), aLease("two", 0)}},
 		"reports an uninstall":                {objects: objects{aLease("old", day), aLease("one", stale)}, outage: down + ", and its Deployment is gone"},
-		"reports that beside another release": {objects: objects{aLease("one", stale), aDeployment("two", day, forOther), aLease("two", 0)}, outage: down + ", and its Deployment is gone"},
 		"waits for a new installation":        {objects: objects{aDeployment("one", time.Minute)}, unknown: "just been installed"},
 		"reports one that has never led": {
 			objects: objects{aDeployment("one", stale)}, outage: "no operator runs: the one in namespace one was installed at 2026-11-30T11:57:00Z (3m ago), and has no Lease",
 		},
 		"cannot judge without leader election":      {objects: objects{aDeployment("one", day, "--leader-elect=true", "-leader-elect=0"), aLease("one", day)}, unknown: "no leader election"},
 		"cannot judge by an earlier Lease":          {objects: objects{aLease("one", day)}, decided: noon.Add(-time.Hour), unknown: "no operator was found"},
-		"cannot judge an unwatched namespace":       {objects: objects{aDeployment("one", day, "--watch-namespaces", "bank"), aLease("one", stale)}, unknown: "no operator was found"},
 		"cannot judge by other objects":             {objects: objects{foreign, helper}, unknown: "no operator was found"},
 		"accepts an operator outside the cluster":   {objects: objects{aLease("one", 0)}},
 		"cannot tell two outside the cluster apart": {objects: objects{aLease("one", 0), aLease("two", day)}, unknown: "several Leases"},
+
+		"reports an unwatched namespace":      {objects: objects{aDeployment("one", day, "--watch-namespaces", "bank"), aLease("one", 0)}, outage: ignored},
+		"does not blame an old Lease for it":  {objects: objects{aLease("one", stale), aDeployment("two", day, forOther), aLease("two", 0)}, outage: ignored},
+		"reports it despite a later decision": {objects: objects{aLease("one", day), aDeployment("two", day, forOther)}, decided: noon, outage: ignored},
+		"reports it after a rollout":          {objects: objects{withStatus(rolledOut, forOther), aLease("one", 0)}, outage: ignored},
+		"cannot judge it during a rollout":    {objects: objects{withStatus(rollingOut, forOther), aLease("one", 0)}, unknown: "no operator was found"},
+		"leaves it to an operator outside":    {objects: objects{aDeployment("one", day, forOther), aLease("one", 0), aLease("two", 0)}},
+		"cannot read a variable in the list": {
+			objects: objects{aDeployment("one", day, forOther), aDeployment("two", day, "--watch-namespaces", "bank,$(MORE)")}, unknown: "no operator was found",
+		},
+		"cannot read a variable for a flag": {objects: objects{aDeployment("one", day, forOther, "$(MORE)")}, unknown: "no operator was found"},
+		"ignores another flag's variable":   {objects: objects{aDeployment("one", day, forOther, "--namespace=$(OWN)")}, outage: ignored},
+
+		"cannot judge without a Ready pod":       {objects: objects{withStatus(unready), aLease("one", 0)}, unknown: "none of its pods is Ready"},
+		"needs only one Ready pod":               {objects: objects{withStatus(rollingOut), aLease("one", 0)}},
+		"reports an outage without a Ready pod":  {objects: objects{withStatus(unready), aLease("one", stale)}, outage: down},
+		"ignores another release's unready pods": {objects: objects{withStatus(unready, forOther), aLease("one", 0), aDeployment("two", day, forShop), aLease("two", 0)}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			byName := func(obj client.Object) []string { return []string{obj.GetName()} }

@@ -84,7 +84,15 @@ type deployment struct {
 	// watched is empty for all namespaces.
 	watched      []string
 	electsLeader bool
+	// hasVariable is true if the watched namespaces may depend on an environment variable, as in $(VAR).
+	hasVariable bool
+	// isUnready is true if its status says that no pod is Ready.
+	isUnready    bool
+	isRollingOut bool
 }
+
+// mayWatchOthers reports whether watched may be incomplete. During a rollout, the old pods have the previous arguments.
+func (d deployment) mayWatchOthers() bool { return d.hasVariable || d.isRollingOut }
 
 func (d deployment) watches(namespace string) bool {
 	return len(d.watched) == 0 || slices.Contains(d.watched, namespace)
@@ -101,7 +109,10 @@ func describeDeployment(obj client.Object) *deployment {
 	if i < 0 {
 		return nil
 	}
-	d := &deployment{namespace: obj.GetNamespace(), created: obj.GetCreationTimestamp().Time, electsLeader: true}
+	d := &deployment{
+		namespace: obj.GetNamespace(), created: obj.GetCreationTimestamp().Time, electsLeader: true,
+		isUnready: w.IsStarting(), isRollingOut: w.Rollout() != nil,
+	}
 	d.readArgs(template.Spec.Containers[i].Args)
 	return d
 }
@@ -119,6 +130,9 @@ func (d *deployment) readArgs(args []string) {
 				value = args[i+1]
 			}
 			d.watched = strings.Fields(strings.ReplaceAll(value, ",", " "))
+			d.hasVariable = strings.Contains(value, "$")
+		default:
+			d.hasVariable = d.hasVariable || strings.Contains(name, "$")
 		}
 	}
 }
