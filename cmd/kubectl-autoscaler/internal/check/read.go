@@ -71,7 +71,9 @@ func (r *repository) read(ctx context.Context, o *Options, stdin io.Reader) (*co
 func skippedByAdmission(admission, survey []manifest.Unread) []manifest.Unread {
 	known := map[string]bool{}
 	for _, u := range survey {
-		known[u.File] = true
+		if u.Cause != manifest.UnreadBase {
+			known[u.File] = true
+		}
 	}
 	return slices.DeleteFunc(admission, func(u manifest.Unread) bool { return u.Cause != manifest.UnreadKustomization || known[u.File] })
 }

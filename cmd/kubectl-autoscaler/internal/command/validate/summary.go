@@ -34,6 +34,7 @@ var (
 		{manifest.NotOnServer, "object", " against the cluster", "correct the cause, or run kubectl apply --dry-run=server on what you deploy"},
 		{manifest.UnreadRelease, "Helm release", "", runAudit},
 		{manifest.UnreadKustomization, "kustomization", " that did not render", fmt.Sprintf(pipeOutput, "kubectl kustomize")},
+		{manifest.UnreadBase, "base", " with an autoscaler that no overlay keeps", "if you deploy the base itself, check it in a run of its own"},
 		{manifest.UnreadValues, "file", " with autoscaling settings for a chart or an operator", runAudit},
 		{manifest.UnreadFile, "file", " with an autoscaler that cannot be read", "correct it, " + fmt.Sprintf(pipeOutput, "the tool that renders it") + ", or " + runAudit},
 		{manifest.UnreadPath, "path", " that could not be searched", "if it has no manifests, leave it out with --exclude"},

@@ -54,6 +54,9 @@ func (s Survey) Expand(ctx context.Context, source *manifest.Source, set *manife
 	}
 	r.markUnused()
 	err := r.expand(ctx)
+	if err == nil && source.Noted != nil {
+		err = r.trackBases(ctx)
+	}
 	return len(r.builds), err
 }
 

@@ -31,6 +31,8 @@ const (
 	UnreadRelease Cause = "helm-release"
 	// UnreadKustomization: it involves an autoscaler, and cannot be rendered.
 	UnreadKustomization Cause = "kustomization"
+	// UnreadBase: it is a base with an autoscaler that no overlay keeps.
+	UnreadBase Cause = "base"
 	// UnreadChart: it is a chart, and rendering was not requested.
 	UnreadChart Cause = "chart"
 	// ChartFails: the chart does not render with one of its values files.
