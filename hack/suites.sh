@@ -53,7 +53,7 @@ suite() {
 		tags=integration,release named_tests 'guard integration' TestOnAPIServer TestGuardOfKinds 'TestADayOfNoisyLoad.*' ;;
 	rest) ## Every tagged test that no other suite has, such as the plugin's on Prometheus and in Chromium.
 		rest ;;
-	fairness) ## Bursts of a service account's deploy tools, and an overloaded API server.
+	fairness) ## Bursts of a service account's deploy tools, and an API server that is overloaded, slow or restarting.
 		long_test ./test/suites/fairness ;;
 	concurrent) ## The unit tests of concurrent packages, with the race detector.
 		concurrent ;;
@@ -113,8 +113,8 @@ suite() {
 		benchmark perf TestSteadyFleetAgainstRelease ;;
 	bench-burst) ## The decision lag while many AutoScalers are created at once. BURST=10000
 		benchmark perf TestBurst ;;
-	bench-deploy) ## A service account's burst, compared with HPAs, and clients with and without retries. SERVICES=200 ROUNDS=5
-		benchmark fairness 'TestDeployCost|TestClientWithoutRetries|TestExhaustedRetries' ;;
+	bench-deploy) ## A service account's burst, compared with HPAs, with and without retries, and on a starved server. SERVICES=200 ROUNDS=5
+		benchmark fairness 'TestDeployCost|TestClientWithoutRetries|TestStarvedServer|TestExhaustedRetries' ;;
 	bench-pods) ## Scaling on CPU, compared with the HPA controller. WORKLOADS=2000, a multiple of 20
 		benchmark perf TestPods ;;
 	bench-start) ## Memory at a start and at a change of leader. START_WORKLOADS=3200, a multiple of 20; APISERVER=path

@@ -165,6 +165,9 @@ func (p *OperatorPod) Running() bool {
 // Alive returns an error unless /healthz succeeds.
 func (p *OperatorPod) Alive(ctx context.Context) error { return p.probes.Alive(ctx) }
 
+// Ready returns the answer of /readyz, and an error unless the operator is ready.
+func (p *OperatorPod) Ready(ctx context.Context) (string, error) { return p.probes.Ready(ctx) }
+
 // History returns what has happened to the pod so far.
 func (p *OperatorPod) History() PodHistory {
 	p.mu.Lock()

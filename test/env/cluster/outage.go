@@ -41,6 +41,15 @@ func (c *Cluster) StartAPIServer(ctx context.Context) error {
 	return nil
 }
 
+// APIServerPID lets a test slow the API server down with signals.
+func (c *Cluster) APIServerPID() (int, error) {
+	i, err := c.apiServer()
+	if err != nil {
+		return 0, err
+	}
+	return c.processes[i].PID(), nil
+}
+
 // apiServer is the index of the API server among the processes.
 func (c *Cluster) apiServer() (int, error) {
 	for i, p := range c.processes {

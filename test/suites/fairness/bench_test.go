@@ -6,12 +6,12 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"net/http"
 	"os"
 	"slices"
 	"strconv"
 	"strings"
 	"sync"
+	"syscall"
 	"testing"
 	"text/tabwriter"
 	"time"
@@ -28,8 +28,9 @@ import (
 
 const (
 	// maxExtraWait is how much longer than an administrator another service account may wait during a burst.
-	maxExtraWait = 2 * time.Second
-	readInterval = 50 * time.Millisecond
+	maxExtraWait  = 2 * time.Second
+	defaultRounds = "5"
+	readInterval  = 50 * time.Millisecond
 )
 
 func fromEnv(t *testing.T, name, fallback string) int {
@@ -41,7 +42,7 @@ func fromEnv(t *testing.T, name, fallback string) int {
 
 // TestDeployCost installs AutoScalers or as many HPAs with Helm, while an administrator and another service account read.
 func TestDeployCost(t *testing.T) {
-	services, rounds := fromEnv(t, "SERVICES", "200"), fromEnv(t, "ROUNDS", "5")
+	services, rounds := fromEnv(t, "SERVICES", "200"), fromEnv(t, "ROUNDS", defaultRounds)
 	var report strings.Builder
 	table := tabwriter.NewWriter(&report, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(table, "kind\tinstall s\tslowest read of an administrator s\tof a service account s\tstalls")
@@ -86,8 +87,9 @@ func (c *cluster) keepReading(config *rest.Config) (slowest func() time.Duration
 	}
 }
 
-// TestClientWithoutRetries reports what giving way costs a client that ignores Retry-After, at the default limits.
+// TestClientWithoutRetries reports what shedding costs a client that ignores Retry-After, at the default limits.
 func TestClientWithoutRetries(t *testing.T) {
+	const previous, current = "0.7.0", "this one"
 	var report strings.Builder
 	table := tabwriter.NewWriter(&report, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(table, "operator\tcreates at once\tfailed\ttook s\texits")
@@ -95,30 +97,84 @@ func TestClientWithoutRetries(t *testing.T) {
 		name, binary string
 		flowSchema   bool
 	}{
-		{name: "0.6.3", binary: release.V063.Build(t, "manager")},
-		{name: "this one"},
-		{name: "this one and the FlowSchema", flowSchema: true},
+		{name: previous, binary: release.V070.Build(t, "manager")},
+		{name: current},
+		{name: current + " and the FlowSchema", flowSchema: true},
 	}
-	for _, creates := range []int{40, 80, 200} {
-		for _, version := range versions {
-			t.Run(fmt.Sprint(version.name, " with ", creates), func(t *testing.T) {
-				c := start(t, setup{defaultLimits: true, binary: version.binary})
-				if version.flowSchema {
-					c.applyFlowSchema()
-				}
-				config := rest.CopyConfig(c.deployer.Config)
-				config.Wrap(func(next http.RoundTripper) http.RoundTripper { return withoutRetryAfter{next} })
-				began := time.Now()
-				failed := slices.DeleteFunc(c.createAtOnce(config, creates), func(err error) bool { return err == nil })
-				fmt.Fprintf(table, "%s\t%d\t%d\t%.1f\t%d\n", version.name, creates, len(failed), time.Since(began).Seconds(), c.exits())
-				if version.binary == "" {
-					c.assertUnharmed()
-				}
-			})
+	lost := map[string]int{}
+	for range fromEnv(t, "ROUNDS", defaultRounds) {
+		for _, creates := range []int{40, 80, largeBurst} {
+			for _, version := range versions {
+				t.Run(fmt.Sprint(version.name, " with ", creates), func(t *testing.T) {
+					c := start(t, setup{defaultLimits: true, binary: version.binary})
+					if version.flowSchema {
+						c.applyFlowSchema()
+					}
+					c.awaitNewSeats()
+					began := time.Now()
+					failed := slices.DeleteFunc(c.createAtOnce(c.withoutRetries(), creates), func(err error) bool { return err == nil })
+					fmt.Fprintf(table, "%s\t%d\t%d\t%.1f\t%d\n", version.name, creates, len(failed), time.Since(began).Seconds(), c.exits())
+					lost[version.name] += len(failed)
+					if version.binary == "" {
+						c.assertUnharmed()
+					}
+				})
+			}
 		}
 	}
 	require.NoError(t, table.Flush())
 	t.Logf("default limits:\n%s", report.String())
+	assert.Less(t, lost[current], lost[previous], "lost creates")
+}
+
+// TestStarvedServer installs a burst with small limits, while the API server's process runs a fifth of the time.
+// What gets through depends on the machine, so it is compared with 0.7.0.
+func TestStarvedServer(t *testing.T) {
+	const previous, current = "0.7.0", "this one"
+	var report strings.Builder
+	table := tabwriter.NewWriter(&report, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(table, "operator\tstored\ttook s\texits")
+	binaries := map[string]string{previous: release.V070.Build(t, "manager")}
+	stored := map[string]int{}
+	for range fromEnv(t, "ROUNDS", defaultRounds) {
+		for _, version := range []string{previous, current} {
+			t.Run(version, func(t *testing.T) {
+				c := start(t, setup{binary: binaries[version]})
+				c.awaitNewSeats()
+				relent := c.starve(100*time.Millisecond, 400*time.Millisecond)
+				began := time.Now()
+				_ = c.helm(c.fleet(largeBurst)) // The table shows what is missing.
+				took := time.Since(began)
+				relent()
+				n := c.storedNames().Len()
+				stored[version] += n
+				fmt.Fprintf(table, "%s\t%d\t%.1f\t%d\n", version, n, took.Seconds(), c.exits())
+			})
+		}
+	}
+	require.NoError(t, table.Flush())
+	t.Logf("%d services, small limits:\n%s", largeBurst, report.String())
+	assert.GreaterOrEqual(t, stored[current], stored[previous], "stored AutoScalers")
+}
+
+// starve stops and continues the API server's process in turn, until the result is called.
+func (c *cluster) starve(running, stopped time.Duration) (relent func()) {
+	pid, err := c.Cluster().APIServerPID()
+	require.NoError(c, err)
+	ctx, stop := context.WithCancel(c.Context())
+	var starving sync.WaitGroup
+	starving.Go(func() {
+		for ctx.Err() == nil {
+			assert.NoError(c, syscall.Kill(pid, syscall.SIGSTOP))
+			<-time.After(stopped)
+			assert.NoError(c, syscall.Kill(pid, syscall.SIGCONT))
+			<-time.After(running)
+		}
+	})
+	return func() {
+		stop()
+		starving.Wait()
+	}
 }
 
 // TestExhaustedRetries reports how many creates of a burst fail despite client-go's ten retries, and sends those again.
@@ -169,15 +225,4 @@ func TestExhaustedRetries(t *testing.T) {
 	}
 	require.NoError(t, table.Flush())
 	t.Logf("small limits:\n%s", report.String())
-}
-
-// withoutRetryAfter hides the header that makes client-go retry.
-type withoutRetryAfter struct{ next http.RoundTripper }
-
-func (w withoutRetryAfter) RoundTrip(r *http.Request) (*http.Response, error) {
-	response, err := w.next.RoundTrip(r)
-	if err == nil {
-		response.Header.Del("Retry-After")
-	}
-	return response, err
 }

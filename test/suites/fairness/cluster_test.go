@@ -144,7 +144,7 @@ func (c *cluster) logged(text string) []string {
 	return lines
 }
 
-// stalls counts how often an operator has made requests give way.
+// stalls counts how often an operator has shed requests.
 func (c *cluster) stalls() int { return len(c.logged("no free seat")) }
 
 // exits counts how often an operator has ended by itself.
@@ -169,11 +169,17 @@ func (c *cluster) assertUnharmed() {
 // failedCalls returns the API server's counters of webhook calls that ended without a response.
 func (c *cluster) failedCalls() []string {
 	c.Helper()
+	series := c.series(`apiserver_admission_webhook_(rejection|fail_open)_count`)
+	require.NotEmpty(c, series, "the rejection in start is counted")
+	return slices.DeleteFunc(series, func(s string) bool { return strings.Contains(s, `error_type="no_error"`) })
+}
+
+// series returns the API server's own series, with their values, whose names match a pattern.
+func (c *cluster) series(name string) []string {
+	c.Helper()
 	api, err := discovery.NewDiscoveryClientForConfig(c.Config)
 	require.NoError(c, err)
 	metrics, err := api.RESTClient().Get().AbsPath("/metrics").DoRaw(c.Context())
 	require.NoError(c, err)
-	series := regexp.MustCompile(`(?m)^apiserver_admission_webhook_(rejection|fail_open)_count\{.*`).FindAllString(string(metrics), -1)
-	require.NotEmpty(c, series, "the rejection in start is counted")
-	return slices.DeleteFunc(series, func(s string) bool { return strings.Contains(s, `error_type="no_error"`) })
+	return regexp.MustCompile(`(?m)^`+name+`\{.*`).FindAllString(string(metrics), -1)
 }
