@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Prints a version's section of the changelog. Its links lead to the files below the given URL:
 #
-#	hack/release-notes.sh v0.7.0 https://github.com/OWNER/REPOSITORY/blob/v0.7.0
+#	hack/release-notes.sh v0.7.1 https://github.com/OWNER/REPOSITORY/blob/v0.7.1
 set -o errexit -o nounset -o pipefail
 cd "$(dirname "$0")/.."
 

@@ -70,9 +70,18 @@ func TestCRDsThatLeaveTheRelease(t *testing.T) {
 			r.deploy(chartDir, "{crds: {enabled: false}, replicaCount: 3}")
 			requireKept("after a second upgrade")
 
-			_, err = r.helm.Run(t.Context(), "rollback", name, "1", "--namespace="+name)
+			_, err = r.helm.Run(t.Context(), "rollback", name, "--namespace="+name)
 			require.NoError(t, err)
 			requireKept("after a rollback")
+
+			// Helm cannot patch CRDs back into a release, so docs/rollback.md gives another way.
+			_, err = r.helm.Run(t.Context(), "rollback", name, "1", "--namespace="+name)
+			require.ErrorContains(t, err, "metadata.resourceVersion")
+			requireKept("after a rollback to the revision that had them")
+			r.deploy(old, "", "--reset-values", "--set=crds.enabled=false")
+			kubectl("apply", "--server-side", "--force-conflicts", "-f", release.V070.Path(t, "config", "crd"))
+			requireKept("after an upgrade to the earlier chart")
+
 			_, err = r.helm.Run(t.Context(), "uninstall", name, "--namespace="+name, "--wait")
 			require.NoError(t, err)
 			requireKept("after an uninstall")

@@ -20,20 +20,24 @@ import (
 // Only some restarts refuse a watch, because an informer has to try again just while the server reads the roles.
 func TestRestart(t *testing.T) {
 	// The leader exits in an outage, and cannot start again before its end.
-	c := start(t, setup{defaultLimits: true, proxy: func(e *env.Env) string { return e.OperatorKubeconfig }})
+	restartable := setup{defaultLimits: true, proxy: func(e *env.Env) string { return e.OperatorKubeconfig }}
 
-	for i, outage := range []time.Duration{0, 0, 3 * time.Second, 3 * time.Second, 10 * time.Second, 20 * time.Second} {
+	for _, seconds := range []int{0, 1, 2, 4, 10, 20} {
+		outage := time.Duration(seconds) * time.Second
 		t.Run(fmt.Sprint("leaves the running replicas ready after ", outage), func(t *testing.T) {
+			c := start(t, restartable)
+
 			c.restartAPIServer(outage)
 
 			assert.Never(t, func() bool { return len(c.unsynced()) > 0 }, 10*time.Second, waitInterval)
-			require.NoError(t, c.helm(c.fleet(i+1)))
-			c.awaitOwners(i + 1)
+			t.Logf("%d requests were refused", len(c.logged("is forbidden")))
+			require.NoError(t, c.helm(c.fleet(1)))
+			c.awaitOwners(1)
 		})
 	}
-	t.Logf("%d requests of informers were refused", len(c.logged("is forbidden")))
 
 	t.Run("makes them unready if their roles are gone", func(t *testing.T) {
+		c := start(t, restartable)
 		require.NoError(t, c.Client.Delete(t.Context(), &rbacv1.ClusterRoleBinding{ObjectMeta: metav1.ObjectMeta{Name: chart.Name}}))
 		c.restartAPIServer(0) // An open watch outlives its permission.
 

@@ -69,7 +69,7 @@ func TestCRDsInArgoCD(t *testing.T) {
 	require.NoError(t, err)
 	old, current := releases.V070.Chart(t), filepath.Join(root, "charts", chart.Name)
 	for _, serverSide := range []bool{false, true} {
-		t.Run(fmt.Sprint("are not pruned if it tracks by label, with ServerSideApply=", serverSide), func(t *testing.T) {
+		t.Run(fmt.Sprint("are not pruned if it tracks by label and ServerSideApply is ", serverSide), func(t *testing.T) {
 			c, err := cluster.Start(t.Context(), cluster.Options{Dir: filepath.Join(t.TempDir(), "cluster"), Progress: os.Stderr})
 			require.NoError(t, err)
 			t.Cleanup(func() { assert.NoError(t, c.Stop()) })
