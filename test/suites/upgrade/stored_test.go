@@ -29,18 +29,23 @@ func storedPath(commit release.Commit) string {
 	return filepath.Join("testdata", "stored-"+string(commit)+".yaml")
 }
 
+func readStored(t *testing.T, commit release.Commit) []*unstructured.Unstructured {
+	t.Helper()
+	text, err := os.ReadFile(storedPath(commit))
+	require.NoError(t, err)
+	var stored []*unstructured.Unstructured
+	require.NoError(t, yaml.Unmarshal(text, &stored))
+	require.NotEmpty(t, stored)
+	return stored
+}
+
 func TestStoredObjects(t *testing.T) {
 	e := env.New(t, env.Own(), env.NoAuditLog())
 	// The releases have stored many equal objects, and each of those is opened once.
 	opened := map[string]bool{}
 	release.Each(t, func(t *testing.T, commit release.Commit) {
 		t.Helper()
-		text, err := os.ReadFile(storedPath(commit))
-		require.NoError(t, err)
-		var stored []*unstructured.Unstructured
-		require.NoError(t, yaml.Unmarshal(text, &stored))
-		require.NotEmpty(t, stored)
-		for _, o := range stored {
+		for _, o := range readStored(t, commit) {
 			// CHANGELOG.md lists this field of the first release as removed.
 			unstructured.RemoveNestedField(o.Object, "status", "memory")
 			content := fmt.Sprintf("%#v", o.Object)
