@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/go-logr/logr"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	appsv1 "k8s.io/api/apps/v1"
@@ -20,6 +21,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"example.com/platform/autoscale-operator/test/env"
 	"example.com/platform/autoscale-operator/test/env/argocd"
@@ -65,12 +67,13 @@ func (p platformChart) sync(subchart string, values ...string) {
 }
 
 func TestCRDsInArgoCD(t *testing.T) {
+	log.SetLogger(logr.Discard())
 	root, err := binaries.CheckoutRoot()
 	require.NoError(t, err)
 	old, current := releases.V070.Chart(t), filepath.Join(root, "charts", chart.Name)
 	for _, serverSide := range []bool{false, true} {
 		t.Run(fmt.Sprint("are not pruned if it tracks by label and ServerSideApply is ", serverSide), func(t *testing.T) {
-			c, err := cluster.Start(t.Context(), cluster.Options{Dir: filepath.Join(t.TempDir(), "cluster"), Progress: os.Stderr})
+			c, err := cluster.Start(t.Context(), cluster.Options{Dir: filepath.Join(t.TempDir(), "cluster"), Controllers: true, Progress: os.Stderr})
 			require.NoError(t, err)
 			t.Cleanup(func() { assert.NoError(t, c.Stop()) })
 			server, err := argocd.Start(t.Context(), argocd.Options{
