@@ -42,20 +42,25 @@ func (v *AutoScalerValidator) claim(ctx context.Context, s *seat, a *v1alpha1.Au
 		}
 		return v.addConflict(ctx, a, r, err)
 	}
-	err = v.Cached.Get(ctx, bindingKey(a), &v1alpha1.ScaleBinding{})
+	return v.storeClaim(ctx, s, takeover, c, r)
+}
+
+// storeClaim writes the claim of a request that has passed every other check.
+func (v *AutoScalerValidator) storeClaim(ctx context.Context, s *seat, t *takeover, c binding.Claimant, r *result) error {
+	err := v.Cached.Get(ctx, bindingKey(t.a), &v1alpha1.ScaleBinding{})
 	if client.IgnoreNotFound(err) != nil {
 		return err
 	}
 	c.HasBinding = err == nil
-	if takeover.mayBeRetry {
+	if t.mayBeRetry {
 		s.setPhase(mustBeKept)
 	}
 	claimed, err := v.Arbiter.Claim(ctx, c)
 	if err != nil {
-		return v.addConflict(ctx, a, r, err)
+		return v.addConflict(ctx, t.a, r, err)
 	}
 	s.setPhase(mustBeKept) // Its retry would have to claim again.
-	return takeover.recheck(ctx, claimed, r)
+	return t.recheck(ctx, claimed, r)
 }
 
 // addConflict adds a conflict over the target to the result, and returns any other error.
