@@ -43,7 +43,7 @@ func TestTableOfGuardPolicies(t *testing.T) {
 		table := read(t, "test/suites/guard/table_test.go")
 
 		for _, row := range rows {
-			assert.True(t, strings.Contains(table, row[2]+", "), "table_test.go has no row %s", row[2])
+			assert.Contains(t, table, row[2]+", ", "table_test.go has no row %s", row[2])
 		}
 	})
 }
