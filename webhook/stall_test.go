@@ -3,7 +3,10 @@ package webhook
 import (
 	"context"
 	"fmt"
+	"io"
 	"net/http"
+	"net/url"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -15,7 +18,10 @@ import (
 	"github.com/stretchr/testify/require"
 	admissionv1 "k8s.io/api/admission/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/kubernetes/scheme"
+	"k8s.io/client-go/rest"
 	restfake "k8s.io/client-go/rest/fake"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -33,7 +39,7 @@ type crowd struct {
 	*testing.T
 	validator *AutoScalerValidator
 	stored    client.WithWatch
-	// waitsFor is the kind of request that waits until the test frees a seat: "read", "write" or "response".
+	// waitsFor is the kind of request that waits until the test frees a seat: "read", "list", "write" or "response".
 	waitsFor string
 	freed    chan struct{}
 	// hasSeats lets the probe through while the other requests wait.
@@ -342,11 +348,35 @@ func TestStallBreaker(t *testing.T) {
 		assert.Contains(c, *first, fmt.Sprintf(warnTargetMissing, `Deployment "web"`, "ns"))
 	})
 
-	inCrowd(t, "gives a server-side dry run all its warnings or the 429", "read", func(c *crowd) {
-		_, second := c.change(fixed, dryRun), c.change(fixed, dryRun)
+	for name, to := range map[string]*v1alpha1.AutoScaler{"a change": fixed, "a pause": builders.MakeAutoScaler("ns", "web").Paused().Obj()} {
+		inCrowd(t, "gives the server-side dry run of "+name+" all its warnings or the 429", "read", func(c *crowd) {
+			_, second := c.change(to, dryRun), c.change(to, dryRun)
+			c.pass(time.Minute)
+			require.Equal(c, "-+", c.outcomes())
+			assert.Contains(c, *second, fmt.Sprintf(warnTargetMissing, `Deployment "web"`, "ns"))
+		})
+	}
+
+	inCrowd(t, "rejects the server-side dry run of a generated name", "read", func(c *crowd) {
+		c.send(c.creation("web-x7k2p", generated), dryRun)
+		c.send(c.creation("api-m4q8z", generated), dryRun)
 		c.pass(time.Minute)
+		assert.Equal(c, "-+", c.outcomes())
+	})
+
+	inCrowd(t, "ends a stall before a server-side dry run gives up on VerticalPodAutoscalers", "list", func(c *crowd) {
+		const list = `{"items": [{"metadata": {"name": "sizes"}, "spec": {"targetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}}}]}`
+		c.validator.Vertical = &VerticalAutoscalers{Access: &authorizer{allow: true}, API: restClient(func(r *http.Request) (*http.Response, error) {
+			if err := c.wait(r.Context(), "list"); err != nil {
+				return nil, err
+			}
+			return &http.Response{StatusCode: http.StatusOK, Body: io.NopCloser(strings.NewReader(list))}, nil
+		})}
+		onCPU := builders.MakeAutoScaler("ns", "web").Utilization("cpu", 60).Obj()
+		_, second := c.change(onCPU, dryRun), c.change(onCPU, dryRun)
+		c.pass(firstStall)
 		require.Equal(c, "-+", c.outcomes())
-		assert.Contains(c, *second, fmt.Sprintf(warnTargetMissing, `Deployment "web"`, "ns"))
+		assert.Contains(c, strings.Join(*second, "\n"), `VerticalPodAutoscaler "sizes"`)
 	})
 
 	for name, tc := range map[string]struct {
@@ -446,13 +476,20 @@ func TestStallBreaker(t *testing.T) {
 	})
 }
 
+// restClient has a function as its API server.
+func restClient(serve func(*http.Request) (*http.Response, error)) rest.Interface {
+	config := rest.ClientContentConfig{Negotiator: runtime.NewClientNegotiator(scheme.Codecs, schema.GroupVersion{})}
+	api, _ := rest.NewRESTClient(&url.URL{Scheme: "https", Host: "localhost"}, "", config, nil, restfake.CreateHTTPClient(serve)) // It cannot fail.
+	return api
+}
+
 func TestNewStallBreaker(t *testing.T) {
 	t.Run("takes any response to the ping for its answer", func(t *testing.T) {
 		var paths []string
-		api := &restfake.RESTClient{NegotiatedSerializer: scheme.Codecs, Client: restfake.CreateHTTPClient(func(r *http.Request) (*http.Response, error) {
+		api := restClient(func(r *http.Request) (*http.Response, error) {
 			paths = append(paths, r.URL.Path)
 			return &http.Response{StatusCode: http.StatusServiceUnavailable, Header: http.Header{"Retry-After": {"0"}}, Body: http.NoBody}, nil
-		})}
+		})
 
 		NewStallBreaker(api, clock.RealClock{}).ping(t.Context())
 

@@ -29,6 +29,8 @@ const (
 	verticalResource = "verticalpodautoscalers"
 	// verticalTimeout keeps a slow list from delaying admission for the sake of a warning.
 	verticalTimeout = time.Second
+	// A server-side dry run is sent for its warnings, so it outlasts a stall. A pause's webhook fails open after 5 s.
+	verticalDryRunTimeout = 4 * time.Second
 )
 
 // VerticalAutoscalers gives admission access to the VerticalPodAutoscalers of a namespace.
@@ -68,7 +70,11 @@ func (v *AutoScalerValidator) verticalWarnings(ctx context.Context, a *v1alpha1.
 
 // of returns those that update the pods of an AutoScaler's workload, as far as the requester may know.
 func (v *VerticalAutoscalers) of(ctx context.Context, a *v1alpha1.AutoScaler) []vertical.Autoscaler {
-	ctx, cancel := context.WithTimeout(ctx, verticalTimeout)
+	timeout := verticalTimeout
+	if req, err := admission.RequestFromContext(ctx); err == nil && isDryRun(req) {
+		timeout = verticalDryRunTimeout
+	}
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	var list struct {
 		Items []vertical.Autoscaler `json:"items"`

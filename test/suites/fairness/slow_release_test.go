@@ -14,6 +14,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -75,6 +76,18 @@ func TestBurstOfUpdates(t *testing.T) {
 		assert.Positive(t, c.stalls(), "the burst has taken every seat")
 		c.assertUnharmed()
 	})
+
+	t.Run("checks or rejects every server-side dry run of a pause", func(t *testing.T) {
+		const services = 80
+		c := start(t, setup{pinned: true})
+		c.storeFleet(services)
+
+		for _, err := range c.patchAtOnce(services, `{"spec": {"paused": true}}`, client.DryRunAll) {
+			assert.True(t, apierrors.IsTooManyRequests(err), "%v", err)
+		}
+
+		c.assertUnharmed()
+	})
 }
 
 // awaitNewSeats returns just after the API server has shared out its seats, which it does every ten seconds. A burst
@@ -100,7 +113,7 @@ func (c *cluster) storeFleet(services int) {
 }
 
 // patchAtOnce patches the first n AutoScalers without retries, and returns the errors.
-func (c *cluster) patchAtOnce(n int, patch string) []error {
+func (c *cluster) patchAtOnce(n int, patch string, options ...client.PatchOption) []error {
 	user := c.As(c, c.withoutRetries())
 	errs := make([]error, n)
 	began := time.Now()
@@ -108,7 +121,7 @@ func (c *cluster) patchAtOnce(n int, patch string) []error {
 	for i := range n {
 		patching.Go(func() {
 			a := builders.MakeAutoScaler(c.namespace, fmt.Sprint("service-", i)).Obj()
-			errs[i] = user.Patch(c.Context(), a, client.RawPatch(types.MergePatchType, []byte(patch)))
+			errs[i] = user.Patch(c.Context(), a, client.RawPatch(types.MergePatchType, []byte(patch)), options...)
 		})
 	}
 	patching.Wait()
