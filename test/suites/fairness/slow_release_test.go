@@ -53,17 +53,22 @@ func TestSlowServer(t *testing.T) {
 }
 
 func TestBurstOfUpdates(t *testing.T) {
-	t.Run("loses no change of a client that does not retry", func(t *testing.T) {
-		c := start(t, setup{defaultLimits: true})
-		c.storeFleet(largeBurst)
-		c.awaitNewSeats()
+	for name, s := range map[string]setup{"with default limits": {defaultLimits: true}, "with few seats": {pinned: true}} {
+		t.Run("loses no change of a client that does not retry "+name, func(t *testing.T) {
+			c := start(t, s)
+			c.storeFleet(largeBurst)
+			c.awaitNewSeats()
 
-		failed := c.patchAtOnce(largeBurst, `{"spec": {"maxReplicas": 20}}`)
+			failed := c.patchAtOnce(largeBurst, `{"spec": {"maxReplicas": 20}}`)
 
-		assert.NoError(t, errors.Join(failed...), "%d were lost", len(failed))
-		assert.Positive(t, c.stalls(), "the burst has taken every seat")
-		c.assertUnharmed()
-	})
+			assert.NoError(t, errors.Join(failed...), "%d were lost", len(failed))
+			// With default limits, a stall can end before any request is shed.
+			if s.pinned {
+				assert.Positive(t, c.stalls(), "the burst has taken every seat")
+			}
+			c.assertUnharmed()
+		})
+	}
 
 	t.Run("checks every pause before its webhook fails open", func(t *testing.T) {
 		const services = 80
