@@ -64,8 +64,8 @@ type message struct {
 	format string
 }
 
-// logFunction matches the functions of the package log.
-var logFunction = regexp.MustCompile(`^log\.`)
+// logFunction matches the functions of the package log, and the methods of a logger.
+var logFunction = regexp.MustCompile(`^log(ger)?\.`)
 
 // messagesOf returns the messages of a Go file, except those that it logs.
 func messagesOf(t *testing.T, path string) []message {
