@@ -5,6 +5,7 @@ package integration
 
 import (
 	"context"
+	"errors"
 	"net/http"
 	"os"
 	"sync/atomic"
@@ -21,6 +22,7 @@ import (
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 	ctrlwebhook "sigs.k8s.io/controller-runtime/pkg/webhook"
@@ -81,7 +83,12 @@ func serveWebhooks(ctx context.Context) error {
 		})
 	}
 	server := ctrlwebhook.NewServer(ctrlwebhook.Options{Host: install.WebhookHost, Port: environment.WebhookPort, CertDir: environment.WebhookCertDir})
-	authenticator := webhook.NewAuthenticator(operator, "autoscale-operator", false)
+	// As in the operator, a webhook call reads no configuration from the API server.
+	validating, mutating, err := webhookConfigurations(ctx)
+	if err != nil {
+		return err
+	}
+	authenticator := webhook.NewAuthenticator(fake.NewClientBuilder().WithObjects(validating, mutating).Build(), validating.Name, false)
 	for path, hook := range map[string]http.Handler{
 		webhook.AutoScalerPath:    &replicas{handlers: []http.Handler{replica(), replica()}},
 		webhook.DefaulterPath:     &replicas{handlers: []http.Handler{&admission.Webhook{Handler: admission.HandlerFunc(setDefaults)}}},
@@ -91,6 +98,12 @@ func serveWebhooks(ctx context.Context) error {
 	}
 	go func() { utilruntime.Must(server.Start(ctx)) }()
 	return nil
+}
+
+func webhookConfigurations(ctx context.Context) (*admissionv1.ValidatingWebhookConfiguration, *admissionv1.MutatingWebhookConfiguration, error) {
+	key := client.ObjectKey{Name: "autoscale-operator"}
+	validating, mutating := &admissionv1.ValidatingWebhookConfiguration{}, &admissionv1.MutatingWebhookConfiguration{}
+	return validating, mutating, errors.Join(admin.Get(ctx, key, validating), admin.Get(ctx, key, mutating))
 }
 
 // platformDefaults are nil unless a test sets them.
@@ -122,13 +135,9 @@ const withoutWebhooks = "test-without-webhooks"
 // exemptNamespaces disables the webhooks in namespaces labeled withoutWebhooks and waits for the
 // change to take effect.
 func exemptNamespaces(ctx context.Context) error {
-	key := client.ObjectKey{Name: "autoscale-operator"}
-	var validating admissionv1.ValidatingWebhookConfiguration
-	var mutating admissionv1.MutatingWebhookConfiguration
-	for _, c := range []client.Object{&validating, &mutating} {
-		if err := admin.Get(ctx, key, c); err != nil {
-			return err
-		}
+	validating, mutating, err := webhookConfigurations(ctx)
+	if err != nil {
+		return err
 	}
 	others := &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{
 		{Key: withoutWebhooks, Operator: metav1.LabelSelectorOpDoesNotExist},
@@ -139,7 +148,7 @@ func exemptNamespaces(ctx context.Context) error {
 	for i := range mutating.Webhooks {
 		mutating.Webhooks[i].NamespaceSelector = others
 	}
-	for _, c := range []client.Object{&validating, &mutating} {
+	for _, c := range []client.Object{validating, mutating} {
 		if err := admin.Update(ctx, c); err != nil {
 			return err
 		}
