@@ -28,10 +28,10 @@ release_packages=(./test/suites/{operator,fairness,twin,advice,upgrade,keda,gito
 suite() {
 	case $1 in
 	##@ CI (make test-ci) runs make demo, test, verify and lint, and these:
-	demo | test)
+	demo | test | verify)
 		"$MAKE" "$1" ;;
-	verify | lint) # CI gives them only the idle time, and with one thread the linter uses less CPU.
-		GOMAXPROCS=1 "$MAKE" "$1" ;;
+	lint) # With one thread, the linter uses less CPU. CI gives it only the idle time anyway.
+		GOMAXPROCS=1 "$MAKE" lint ;;
 	ownership) ## A short run of the races, and a small burst. They have deadlines, so no other test shares this step.
 		packages_at_once=1 named_tests 'race fairness' 'TestFC30_.*' TestSmallBurst ;;
 	smoke) ## A part of test-operator: changes of leader, scaling by hand in an outage, the watches, audit, and the README.
