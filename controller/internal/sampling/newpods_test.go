@@ -34,6 +34,29 @@ func TestAwaitsNewPods(t *testing.T) {
 	}
 }
 
+// A workload's controller creates the first pods before it writes the first status.
+func TestAwaitsNewPodsBeforeTheWorkloadHasAStatus(t *testing.T) {
+	old := noon.Add(-time.Hour)
+	for name, tc := range map[string]struct {
+		pod     scaling.Pod
+		created time.Time
+		want    bool
+	}{
+		"a new workload whose pod is Pending":            {scaling.Pod{Phase: scaling.PodPending}, noon, true},
+		"a new workload whose pod has become Ready":      {scaling.Pod{Ready: true, ReadyChanged: noon, Scheduled: noon}, noon, true},
+		"a new workload whose pod has long been Ready":   {scaling.Pod{Ready: true, ReadyChanged: old, Scheduled: old}, noon, false},
+		"an old workload that no controller looks after": {scaling.Pod{Phase: scaling.PodPending}, old, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := Result{
+				Inputs:  []Input{{Pods: []scaling.Pod{tc.pod}}},
+				Samples: []scaling.Sample{{Reason: prometheus.ReasonNoData, Pods: &scaling.PodLoad{}}},
+			}
+			assert.Equal(t, tc.want, r.AwaitsNewPods(0, tc.created, noon))
+		})
+	}
+}
+
 func TestAwaitsTheReplacementOfTheOnlyPod(t *testing.T) {
 	state, old := &State{}, noon.Add(-time.Hour)
 	awaits := func(after time.Duration, pods ...scaling.Pod) bool {

@@ -178,16 +178,17 @@ func (r *Result) AwaitsNewPods(metric int, workloadCreated, now time.Time) bool 
 	if s.Pods == nil || s.Reason != v1alpha1.ReasonNoMeasuredPods && s.Reason != prometheus.ReasonNoData {
 		return false
 	}
-	pods := r.Inputs[metric].Pods
+	// A new workload's first pods and its first status can be seen in either order.
+	pods, isNew := r.Inputs[metric].Pods, now.Sub(workloadCreated) <= scaling.Patience
 	if len(pods) == 0 {
-		return r.Starting || r.hadPods || now.Sub(workloadCreated) <= scaling.Patience
+		return r.Starting || r.hadPods || isNew
 	}
 	// Unlike ReadyChanged, Scheduled does not depend on the node's clock.
 	isOverdue := func(p scaling.Pod) bool {
 		return isServing(&p) && min(now.Sub(p.ReadyChanged), now.Sub(p.Scheduled)) > scaling.Patience
 	}
 	hasStatus := r.Starting || r.Ready > 0
-	return hasStatus && !slices.ContainsFunc(pods, isOverdue)
+	return (hasStatus || isNew) && !slices.ContainsFunc(pods, isOverdue)
 }
 
 // whyUnmeasured explains a metric without a measured pod. A mistake in the specs is blamed only if no pod
