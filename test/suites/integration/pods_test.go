@@ -156,6 +156,11 @@ func TestUnmeasuredPods(t *testing.T) {
 			h.manageBy(v1alpha1.ResourceCPU, 8)
 			h.pods, h.listErr = []scaling.Pod{tc.pod}, tc.listErr
 			a := h.poll()
+			if tc.reason == v1alpha1.ReasonNoMeasuredPods { // That is normal in a workload's first two minutes.
+				assert.Contains(t, h.requireCondition(a, v1alpha1.ConditionMetricsAvailable, metav1.ConditionUnknown, tc.reason), tc.fix)
+				assert.Empty(t, h.events.take(tc.reason))
+				a = h.pollFor(scaling.Patience + 30*time.Second)
+			}
 			assert.Contains(t, h.requireCondition(a, v1alpha1.ConditionMetricsAvailable, metav1.ConditionFalse, tc.reason), tc.fix)
 			h.requireCondition(a, v1alpha1.ConditionReady, tc.ready, tc.reason)
 			assert.Equal(t, "<unknown>/60%", a.Status.Load)
