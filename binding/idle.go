@@ -67,9 +67,6 @@ func ZeroOf(b *v1alpha1.ScaleBinding, now time.Time) Zero {
 	return z
 }
 
-// IsIdle reports whether a count of 0 is an AutoScaler's own, according to [ZeroOf].
-func IsIdle(b *v1alpha1.ScaleBinding, now time.Time) bool { return ZeroOf(b, now).Idle }
-
 // lastRelease returns when the binding was released, unless a claim has been confirmed since.
 func lastRelease(b *v1alpha1.ScaleBinding) (at time.Time, found bool) {
 	if b.Spec.TargetUID != "" {
@@ -94,11 +91,4 @@ func (a *Arbiter) SetZero(ctx context.Context, b *v1alpha1.ScaleBinding, z Zero)
 		return nil, err
 	}
 	return next, nil
-}
-
-// SetIdle records whether a count of 0 is an AutoScaler's own, and keeps the other marks.
-func (a *Arbiter) SetIdle(ctx context.Context, b *v1alpha1.ScaleBinding, idle bool) (*v1alpha1.ScaleBinding, error) {
-	z := storedZero(&b.Spec)
-	z.Idle = idle
-	return a.SetZero(ctx, b, z)
 }

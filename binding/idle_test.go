@@ -39,7 +39,6 @@ func TestZeroOf(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			b := &v1alpha1.ScaleBinding{Spec: tc.spec, Status: v1alpha1.ScaleBindingStatus{Transitions: tc.history}}
 			assert.Equal(t, tc.want, ZeroOf(b, noon))
-			assert.Equal(t, tc.want.Idle, IsIdle(b, noon))
 		})
 	}
 }
@@ -59,12 +58,6 @@ func TestSetZero(t *testing.T) {
 			assert.Len(t, f.Requests, i+1)
 		}
 		assert.Equal(t, f.binding.Spec, f.stored().Spec)
-	})
-	t.Run("SetIdle keeps the other marks", func(t *testing.T) {
-		f := newFixture(t, func(f *fixture) { f.binding.Spec.WakeReplicas = 3 })
-		_, err := f.SetIdle(t.Context(), f.binding, true)
-		require.NoError(t, err)
-		assert.Equal(t, Zero{Idle: true, WakeReplicas: 3}, ZeroOf(f.stored(), noon))
 	})
 	fakeapi.EachFault(t, given(), func(f *fixture) error { return f.setZero(Zero{Idle: true}) }, reportsFault)
 }

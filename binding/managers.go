@@ -199,24 +199,6 @@ func (m *Managers) findLive(ctx context.Context, k *managerKind, namespace, targ
 	return found, err
 }
 
-// EachLive calls f for each workload of each replica manager in a namespace, or in all. The
-// error has the kinds that could not be listed.
-func (m *Managers) EachLive(ctx context.Context, namespace string, f func(*ManagerError)) error {
-	return m.EachLiveObject(ctx, namespace, func(c *ManagerError, _ client.Object) { f(c) })
-}
-
-// EachLiveObject is like EachLive, and also passes the manager itself: an HPA of autoscaling/v2, or an
-// unstructured object.
-func (m *Managers) EachLiveObject(ctx context.Context, namespace string, f func(*ManagerError, client.Object)) error {
-	var errs []error
-	for _, k := range m.kinds {
-		if err := m.eachLive(ctx, k, namespace, func(c *ManagerError, obj client.Object) bool { f(c, obj); return true }); err != nil {
-			errs = append(errs, fmt.Errorf("listing %s: %w", k.resource, err))
-		}
-	}
-	return errors.Join(errs...)
-}
-
 var errStop = errors.New("stop")
 
 // eachLive goes on while f returns true.

@@ -14,24 +14,13 @@ import (
 	"example.com/platform/autoscale-operator/test/env/builders"
 )
 
-func TestEachLive(t *testing.T) {
-	for name, failure := range map[string]error{"lists every manager": nil, "goes on after a kind that fails": assert.AnError} {
-		t.Run(name, func(t *testing.T) {
-			m := newManagers(t, map[string]error{"RolloutList": failure}, hpa("a", "web"), hpa("b", "api"), manager("ScaledObject", "queue", "worker"))
-			var found []string
-			err := m.EachLive(t.Context(), "", func(c *ManagerError) { found = append(found, c.Name+" "+c.Target) })
-			assert.ErrorIs(t, err, failure)
-			assert.Equal(t, []string{"queue worker", "a web", "b api"}, found)
-		})
+func TestAnInvalidManagerIsLoggedOnce(t *testing.T) {
+	m := newManagers(t, nil, manager("ScaledObject", "valid", "web"), manager("ScaledObject", "invalid", ""))
+	var lines []string
+	for range 2 {
+		require.NoError(t, m.FindLive(logged(t, &lines), "shop", "other"))
 	}
-	t.Run("logs an invalid manager once", func(t *testing.T) {
-		m := newManagers(t, nil, manager("ScaledObject", "valid", "web"), manager("ScaledObject", "invalid", ""))
-		var lines []string
-		for range 2 {
-			require.NoError(t, m.EachLive(logged(t, &lines), "shop", func(*ManagerError) {}))
-		}
-		assert.Len(t, lines, 1)
-	})
+	assert.Len(t, lines, 1)
 }
 
 func TestConflicts(t *testing.T) {
@@ -100,11 +89,4 @@ func TestManagerThatMayOwnPods(t *testing.T) {
 	assert.ErrorContains(t, &ManagerError{Resource: "scalers.example.com"}, "change it so that it no longer scales this workload")
 	assert.ErrorContains(t, &ManagerError{Resource: "rollouts.argoproj.io"}, "point spec.targetRef at the Rollout")
 	assert.ErrorContains(t, &ManagerError{Resource: "hpa", CreatedBy: `App "shop"`}, `turn off autoscaling in App "shop"`)
-}
-
-func TestReplicaManagers(t *testing.T) {
-	d := builders.Deployment("shop", "web", 1)
-	d.ManagedFields = builders.AppliedBy("helm")
-	assert.Equal(t, []string{"helm"}, ReplicaManagers(d))
-	assert.True(t, OwnsReplicas(&d.ManagedFields[0]))
 }

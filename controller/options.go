@@ -12,14 +12,17 @@ import (
 	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/controller/internal/busy"
+	"example.com/platform/autoscale-operator/controller/internal/guardindex"
 	"example.com/platform/autoscale-operator/controller/internal/owner"
 	"example.com/platform/autoscale-operator/controller/internal/sampling"
-	"example.com/platform/autoscale-operator/scaling/kubemetrics"
 )
 
 // FieldManager is the operator's name in managedFields. It tells our changes of a replica
 // count from those of others.
 const FieldManager = binding.FieldManager
+
+// GuardReconciler lists the closed ScaleBindings of each namespace in its ScaleGuards.
+type GuardReconciler = guardindex.Reconciler
 
 // Managers finds other replica managers, such as KEDA's ScaledObject.
 type Managers interface {
@@ -49,8 +52,6 @@ type Options struct {
 	// Sources sample the metrics that have no MetricProfile, and may be set after New too. Each type belongs to
 	// at most one.
 	Sources []Source
-	// KubeMetrics is short for a [MetricsAPISource] among the Sources. It may be nil.
-	KubeMetrics SamplerOf[kubemetrics.Query]
 	// MetricsAPIs are the optional ones that the platform has enabled.
 	MetricsAPIs v1alpha1.MetricsAPIs
 	// Pods may be nil, which is like lacking the permission to watch them.
@@ -82,21 +83,15 @@ func (r *Reconciler) owner() *owner.Owner {
 }
 
 func (r *Reconciler) reader() *sampling.Reader {
-	reader := &sampling.Reader{Client: r.Client, Prometheus: r.Sampler, MetricsAPIs: r.MetricsAPIs, Pods: r.Pods, Validations: &r.validations}
+	reader := &sampling.Reader{Client: r.Client, Prometheus: r.Sampler, Sources: r.Sources, MetricsAPIs: r.MetricsAPIs, Pods: r.Pods, Validations: &r.validations}
 	if r.Arbiter != nil {
 		reader.Live = r.Arbiter.Live
-	}
-	if r.KubeMetrics != nil {
-		reader.Sources = append(reader.Sources, MetricsAPISource(r.KubeMetrics).delegate())
-	}
-	for _, source := range r.Sources {
-		reader.Sources = append(reader.Sources, source.delegate())
 	}
 	return reader
 }
 
 func (r *Reconciler) protector() *busy.Protector {
 	return &busy.Protector{
-		Client: r.Client, Arbiter: r.Arbiter, Marker: r.Marker, Events: r.Events, Locks: &r.markLocks, CountRemoved: r.telemetry.BusyPodsRemoved,
+		Client: r.Client, Arbiter: r.Arbiter, Marker: r.Marker, Events: r.Events, Locks: &r.markLocks, CountRemoved: r.Telemetry.BusyPodsRemoved,
 	}
 }

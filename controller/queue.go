@@ -36,7 +36,7 @@ func (r *Reconciler) Notify(id prometheus.Subscriber, failed bool) {
 	key := sampling.NameOf(id)
 	priority := failurePriority
 	if !failed {
-		r.telemetry.Arrived(key)
+		r.Telemetry.Arrived(key)
 		priority = samplePriority
 	}
 	queue := r.queue.Load()
@@ -50,11 +50,6 @@ func (r *Reconciler) Notify(id prometheus.Subscriber, failed bool) {
 	}
 	(*queue).Add(request)
 }
-
-// Wake is the former name of Notify. It wakes no workload.
-//
-// Deprecated: Use [Reconciler.Notify].
-func (r *Reconciler) Wake(id prometheus.Subscriber, failed bool) { r.Notify(id, failed) }
 
 // watchSamples is the event source that Notify feeds.
 func (r *Reconciler) watchSamples(_ context.Context, queue workQueue) error {

@@ -31,9 +31,8 @@ import (
 type Reconciler struct {
 	Options
 	// Telemetry has the metrics of the decisions.
-	Telemetry *Telemetry
+	Telemetry *telemetry.Telemetry
 
-	telemetry                *telemetry.Telemetry
 	states                   states
 	workloadLocks, markLocks keylock.Locks
 	validations              sampling.Validations
@@ -46,7 +45,7 @@ type Reconciler struct {
 // New returns a Reconciler.
 func New(options Options) *Reconciler {
 	t := telemetry.New(options.Client, options.Kinds, workloadsOr(options.Workloads, options.Kinds, options.Client), options.Clock)
-	r := &Reconciler{Options: options, Telemetry: &Telemetry{t}, telemetry: t, states: states{byName: map[types.NamespacedName]*state{}}}
+	r := &Reconciler{Options: options, Telemetry: t, states: states{byName: map[types.NamespacedName]*state{}}}
 	r.lowered = lowered.NewLog(options.Clock)
 	if r.Jitter == nil {
 		r.Jitter = func(d time.Duration) time.Duration { return d }
@@ -68,7 +67,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	now := r.Clock.Now()
 	facts := count.Facts{Now: now, AutoScaler: &a, Stored: stored.Read(&a, nil, now), Target: target.Of(&a)}
 	s := r.states.get(&facts)
-	r.telemetry.Begin(&a)
+	r.Telemetry.Begin(&a)
 
 	outcome, next := r.evaluate(ctx, s, facts)
 	outcome.History, outcome.Memory = s.count.History(), s.policy.Memory()
@@ -157,17 +156,17 @@ func (r *Reconciler) manage(ctx context.Context, s *state, facts count.Facts) (*
 		// After a restart the stored status is still true.
 		return o, followUp{after: o.Metrics.Again, keepStatus: o.Stored.Decided && o.Stored.TargetUID == o.Target.UID}
 	}
-	r.telemetry.Sampled(o)
+	r.Telemetry.Sampled(o)
 
 	lookAgain := r.catchUp(s, &o.Facts, o.Busy)
 	o.Result, o.Forecast = r.decide(ctx, s, &o.Facts, &o.Input)
 	o.Effect = s.effect.Observe(&effect.Input{Now: o.Now, Target: &o.Target, Policy: &o.Policy, Metrics: &o.Metrics, Decision: &o.Decision})
-	r.telemetry.Decided(o)
+	r.Telemetry.Decided(o)
 
 	s.count.DetectContention(&o.Facts, o.Base)
 	scaled := r.scale(ctx, s, &o.Facts, o.Busy, &o.Result)
 	o.Write, o.Claim = scaled.write, scaled.claim
-	r.telemetry.Attempted(o)
+	r.Telemetry.Attempted(o)
 	r.protector().Settle(ctx, &s.busy, &o.Facts, o.Busy, scaled.marking, o.Write)
 	return o, scaled.next.within(lookAgain).within(o.Metrics.Again)
 }

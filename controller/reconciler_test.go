@@ -86,7 +86,7 @@ func (f *fixture) restart() {
 	require.NoError(f.t, err)
 	f.reconciler = New(Options{
 		Client: f.Cached, Managers: managers, Clock: f.clock, Events: f, Limits: v1alpha1.Limits{MaxReplicas: 100},
-		Sampler: noQueries{}, KubeMetrics: f, MetricsAPIs: v1alpha1.MetricsAPIs{External: true},
+		Sampler: noQueries{}, Sources: []Source{MetricsAPISource(f)}, MetricsAPIs: v1alpha1.MetricsAPIs{External: true},
 		Arbiter: binding.NewArbiter(binding.ArbiterOptions{
 			Live: f.Live, Writer: f.Cached, Clock: f.clock, Managers: managers, IsValid: func(*v1alpha1.AutoScaler) bool { return true },
 		}),

@@ -152,7 +152,7 @@ func (r *Reconciler) report(ctx context.Context, s *count.State, o *status.Outco
 	a := o.AutoScaler
 	next := *a
 	next.Status = *o.Status()
-	r.telemetry.Log(log.FromContext(ctx), o, &next.Status)
+	r.Telemetry.Log(log.FromContext(ctx), o, &next.Status)
 	if !o.WorthWriting(&next.Status) || !r.hasWriteSlot(a, false) {
 		return nil
 	}
@@ -176,7 +176,7 @@ func (r *Reconciler) forget(ctx context.Context, key types.NamespacedName) (ctrl
 	r.states.cancelMarking(key)
 	r.states.delete(key)
 	r.reader().Unsubscribe(key)
-	r.telemetry.Forget(key)
+	r.Telemetry.Forget(key)
 	wait, err := r.owner().ReleaseStale(ctx, key, nil)
 	return ctrl.Result{RequeueAfter: wait}, err
 }

@@ -10,7 +10,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/test/env/builders"
 )
@@ -71,13 +70,13 @@ func TestTheCacheKeepsOfADeploymentWhatADecisionNeeds(t *testing.T) {
 				Spec:   appsv1.DeploymentSpec{Replicas: full.Spec.Replicas, Selector: full.Spec.Selector},
 				Status: appsv1.DeploymentStatus{ReadyReplicas: 5, Conditions: []appsv1.DeploymentCondition{quotaExceeded}},
 			}
-			managers := binding.ReplicaManagers(full)
+			managers := (&workload.Workload{Object: full, Kind: workload.Deployment}).FieldManagers()
 
 			slim, err := reduceDeployment(full.DeepCopy())
 
 			require.NoError(t, err)
 			assert.Equal(t, want, slim)
-			assert.Equal(t, managers, binding.ReplicaManagers(slim.(*appsv1.Deployment)), "it names the same managers")
+			assert.Equal(t, managers, (&workload.Workload{Object: slim.(*appsv1.Deployment), Kind: workload.Deployment}).FieldManagers(), "it names the same managers")
 			again, err := reduceDeployment(slim)
 			require.NoError(t, err)
 			assert.Equal(t, want, again, "also when it comes out of the cache")

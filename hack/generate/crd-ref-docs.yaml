@@ -7,8 +7,6 @@ processor:
     - "List$"
     # A value of the configuration, and of no object.
     - "Defaults$"
-    # Deprecated Go types that no field uses.
-    - "Memory$"
   ignoreFields:
     - "TypeMeta$"
 

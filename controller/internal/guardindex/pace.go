@@ -32,14 +32,14 @@ const (
 
 func newAdditionLimiter() *rate.Limiter { return rate.NewLimiter(additionRate, additionBurst) }
 
-// Paces has the pace of each namespace. The zero value is ready.
-type Paces struct {
+// paces has the pace of each namespace. The zero value is ready.
+type paces struct {
 	mu          sync.Mutex
 	byNamespace map[string]*pace
 	additions   *rate.Limiter
 }
 
-func (p *Paces) of(namespace string) *pace {
+func (p *paces) of(namespace string) *pace {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.byNamespace == nil {
@@ -51,7 +51,7 @@ func (p *Paces) of(namespace string) *pace {
 	return p.byNamespace[namespace]
 }
 
-func (p *Paces) forget(namespace string) {
+func (p *paces) forget(namespace string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	delete(p.byNamespace, namespace)

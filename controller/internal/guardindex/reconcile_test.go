@@ -36,7 +36,7 @@ type fixture struct {
 func newFixture(t *testing.T, entries ...string) *fixture {
 	t.Helper()
 	f := &fixture{Server: fakeapi.New(t), t: t, clock: clocktesting.NewFakeClock(noon)}
-	f.Reconciler = Reconciler{Client: f.Cached, Clock: f.clock, Paces: &Paces{}}
+	f.Reconciler = Reconciler{Client: f.Cached, Clock: f.clock}
 	elsewhere := closedBinding("other", "other")
 	elsewhere.Namespace = "staging"
 	f.Put(new(closedBinding("web", "web")), &elsewhere)
@@ -112,7 +112,7 @@ func TestReconcile(t *testing.T) {
 		f.Remove(new(closedBinding("web", "web")))
 		require.NoError(t, errors.Join(f.reconcile(), f.reconcile()))
 		assert.Empty(t, f.entries())
-		assert.Empty(t, f.Paces.byNamespace)
+		assert.Empty(t, f.paces.byNamespace)
 	})
 	for request, stored := range map[string][]string{create: nil, update: {"/api=/"}, remove: {"/web=/", "/api=/"}} {
 		t.Run("looks again if another write precedes its "+request, func(t *testing.T) {

@@ -33,18 +33,19 @@ type Reconciler struct {
 	// Client reads from the cache and writes to the API server.
 	Client client.Client
 	Clock  clock.PassiveClock
-	Paces  *Paces
 	// KeepHPACounts also lists the workloads of these Kinds that an HPA scales.
 	KeepHPACounts bool
 	Kinds         workload.Kinds
 	// Managers, if set, extends KeepHPACounts to paused ScaledObjects, which have no HPA.
 	Managers *binding.Managers
+
+	paces paces
 }
 
 // Reconcile updates the ScaleGuards of the namespace that the request names.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	now := r.Clock.Now()
-	p := r.Paces.of(req.Name)
+	p := r.paces.of(req.Name)
 	if wait := p.checkAfter(now); wait > 0 {
 		return ctrl.Result{RequeueAfter: wait}, nil
 	}
@@ -55,7 +56,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	change := changeTo(specs, req.Name, stored)
 	if change.empty() {
 		if len(specs) == 0 {
-			r.Paces.forget(req.Name)
+			r.paces.forget(req.Name)
 		}
 		return ctrl.Result{}, nil
 	}

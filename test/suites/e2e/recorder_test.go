@@ -16,7 +16,7 @@ import (
 	"k8s.io/client-go/informers"
 	"k8s.io/client-go/tools/cache"
 
-	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
 )
 
 // recorder collects Deployment and pod changes with the times at which they were observed.
@@ -83,7 +83,7 @@ func ownerOfReplicas(d *appsv1.Deployment) string {
 	var owner metav1.ManagedFieldsEntry
 	for i := range d.ManagedFields {
 		m := &d.ManagedFields[i]
-		if binding.OwnsReplicas(m) && (owner.Time == nil || !m.Time.Before(owner.Time)) {
+		if workload.Deployment.OwnsReplicas(m) && (owner.Time == nil || !m.Time.Before(owner.Time)) {
 			owner = *m
 		}
 	}

@@ -144,7 +144,7 @@ func (w *workers) restart() {
 		Arbiter:  binding.NewArbiter(binding.ArbiterOptions{Live: c, Writer: c, Clock: &w.clock, Managers: managers, IsValid: spec.IsValid}),
 		Managers: managers, Events: &w.events, Limits: v1alpha1.DefaultLimits, Clock: &w.clock,
 		Kinds:   enabled,
-		Sampler: &syncSampler{}, KubeMetrics: w, MetricsAPIs: v1alpha1.MetricsAPIs{Custom: true, External: true}, Pods: pods, Marker: pods,
+		Sampler: &syncSampler{}, Sources: []controller.Source{controller.MetricsAPISource(w)}, MetricsAPIs: v1alpha1.MetricsAPIs{Custom: true, External: true}, Pods: pods, Marker: pods,
 	})
 	w.operator = p
 }

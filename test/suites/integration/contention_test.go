@@ -17,7 +17,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/controller"
 	"example.com/platform/autoscale-operator/test/env/builders"
 )
@@ -220,7 +220,7 @@ func (h *harness) replicaOwners() []string {
 	h.Helper()
 	var owners []string
 	for _, f := range h.getDeployment().ManagedFields {
-		if binding.OwnsReplicas(&f) {
+		if workload.Deployment.OwnsReplicas(&f) {
 			owners = append(owners, strings.TrimSpace(f.Manager+" "+string(f.Operation)+" "+f.Subresource))
 			if f.Subresource == "scale" {
 				assert.Nil(h, f.Time, "scale entries have no timestamp")

@@ -19,6 +19,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding/workload"
+	"example.com/platform/autoscale-operator/controller"
 	"example.com/platform/autoscale-operator/scaling"
 	"example.com/platform/autoscale-operator/scaling/kubemetrics"
 	"example.com/platform/autoscale-operator/scaling/kubepods"
@@ -40,7 +41,7 @@ type podsHarness struct {
 func newPodsHarness(t *testing.T, labels ...string) *podsHarness {
 	t.Helper()
 	h := &podsHarness{harness: newHarness(t, labels...)}
-	h.reconciler.Pods, h.reconciler.KubeMetrics = h, h
+	h.reconciler.Pods, h.reconciler.Sources = h, []controller.Source{controller.MetricsAPISource(h)}
 	return h
 }
 

@@ -170,7 +170,7 @@ func TestLeavingAnIdleWorkload(t *testing.T) {
 	})
 	t.Run("waits for the previous leader's write of 0", func(t *testing.T) {
 		h := busyWorker(t, false)
-		_, err := h.reconciler.Arbiter.SetIdle(t.Context(), h.binding(), true)
+		_, err := h.reconciler.Arbiter.SetZero(t.Context(), h.binding(), binding.Zero{Idle: true})
 		require.NoError(t, err)
 		h.restart()
 		previous := binding.PreviousLeader{WritesEnd: h.clock.Now().Add(pollInterval)}

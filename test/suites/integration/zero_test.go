@@ -162,7 +162,7 @@ func TestIdleWorkload(t *testing.T) {
 		h := idleWorker(t)
 		cpu := h.autoscaler().Utilization(v1alpha1.ResourceCPU, 60).Obj().Spec.Metrics[1]
 		noPods := &podsHarness{harness: h}
-		h.reconciler.Pods, h.reconciler.KubeMetrics = noPods, noPods
+		h.reconciler.Pods, h.reconciler.Sources = noPods, []controller.Source{controller.MetricsAPISource(noPods)}
 		h.edit(func(a *v1alpha1.AutoScaler) { a.Spec.Metrics = append(a.Spec.Metrics, cpu) })
 		a := h.pollFor(2 * zeroMaxAge)
 		h.requireIdle(a)
@@ -234,7 +234,7 @@ func TestIdleWorkload(t *testing.T) {
 	})
 	t.Run("wakes under a new owner if the previous leader's write of 0 arrives late", func(t *testing.T) {
 		h := busyWorker(t, false)
-		_, err := h.reconciler.Arbiter.SetIdle(t.Context(), h.binding(), true)
+		_, err := h.reconciler.Arbiter.SetZero(t.Context(), h.binding(), binding.Zero{Idle: true})
 		require.NoError(t, err)
 		h.restart()
 		previous := binding.PreviousLeader{WritesEnd: h.clock.Now().Add(pollInterval)}
