@@ -29,7 +29,7 @@ func (p *operator) addCertificate(ctx context.Context) error {
 	events.StartRecordingToSink(&typedcorev1.EventSinkImpl{Interface: p.clientset.CoreV1().Events(p.options.namespace)})
 	hostname, _ := os.Hostname()
 	p.certificate = &certs.Watcher{
-		Reader: p.options.deprecated.certificateReader(p.mgr.GetAPIReader()), Clock: clock.RealClock{},
+		Reader: p.mgr.GetAPIReader(), Clock: clock.RealClock{},
 		Secret: client.ObjectKey{Namespace: p.options.namespace, Name: p.options.certSecret}, Certificate: p.options.certificate,
 		Recorder: events.NewRecorder(p.mgr.GetScheme(), corev1.EventSource{Component: controller.FieldManager}),
 		Pod: &corev1.ObjectReference{

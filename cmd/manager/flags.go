@@ -39,7 +39,6 @@ type options struct {
 	shutdownDelay         time.Duration
 	version               bool
 	logging               zap.Options
-	deprecated            deprecatedOptions
 }
 
 func parseOptions(args []string) (*options, error) {
@@ -80,7 +79,6 @@ func (o *options) flags() *flag.FlagSet {
 	f.DurationVar(&o.gracefulShutdown, "graceful-shutdown-timeout", 20*time.Second, "how long to wait for running evaluations to finish at shutdown")
 	f.DurationVar(&o.shutdownDelay, "shutdown-delay", 5*time.Second, "how long to keep serving after a termination signal, so that the Service can stop routing to this replica")
 	f.BoolVar(&o.version, "version", false, "print the version and exit")
-	o.deprecated.addFlags(f)
 	clientconfig.RegisterFlags(f)
 	// Stack traces do not explain errors of the API server.
 	o.logging.StacktraceLevel = zapcore.PanicLevel

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/wait"
@@ -18,12 +17,9 @@ const (
 	preflightInterval = time.Second
 )
 
-// preflight warns about deprecated settings. It ends the process before it has an effect if its CRDs
+// preflight ends the process before it has an effect if its CRDs
 // are outdated or another install overlaps. A rolling update then stops, and the old replicas go on.
 func (p *operator) preflight(ctx context.Context) error {
-	for _, warning := range slices.Concat(p.options.deprecated.warnings(), p.config.Deprecations) {
-		ctrl.Log.Info("a deprecated setting is in use", "warning", warning)
-	}
 	reader := p.mgr.GetAPIReader()
 	if err := retryWithin(ctx, func(ctx context.Context) error { return crd.Check(ctx, reader) }); err != nil {
 		return err

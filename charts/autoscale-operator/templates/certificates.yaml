@@ -96,7 +96,7 @@ spec:
     {{- toYaml .Values.certificates.issuerRef | nindent 4 }}
     {{- end }}
 {{- end }}
-{{- if eq (include "autoscale-operator.certMode" .) "generated" }}
+{{- if eq .Values.certificates.mode "generated" }}
 apiVersion: v1
 kind: Secret
 metadata:

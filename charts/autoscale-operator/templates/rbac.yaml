@@ -51,7 +51,7 @@ rules:
     resources: [tokenreviews]
     verbs: [create]
   {{- end }}
-  {{- if or $secureMetrics ((include "autoscale-operator.configValues" . | fromJson).claims).requirePermission }}
+  {{- if or $secureMetrics (.Values.config.claims).requirePermission }}
   - apiGroups: [authorization.k8s.io]
     resources: [subjectaccessreviews]
     verbs: [create]

@@ -39,9 +39,6 @@ type Config struct {
 		RequirePermission bool `yaml:"requirePermission"`
 	} `yaml:"claims"`
 	Rules []rules.Config `yaml:"rules"`
-
-	// Deprecations are warnings about the deprecated keys that the file uses.
-	Deprecations []string `yaml:"-"`
 }
 
 // Default is the configuration without a file.
@@ -62,8 +59,8 @@ func Load(path string) (*Config, error) {
 // refers to are relative to it.
 func Parse(path string, data []byte) (*Config, error) {
 	c := Default()
-	if err := c.decode(data); err != nil {
-		return nil, fmt.Errorf("%s: %w", path, err)
+	if err := yaml.UnmarshalStrict(data, c); err != nil {
+		return nil, fmt.Errorf("%s: %w", path, withoutTypes(err))
 	}
 	if c.Managers == nil {
 		c.Managers = binding.DefaultManagers()
@@ -75,21 +72,6 @@ func Parse(path string, data []byte) (*Config, error) {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
 	return c, nil
-}
-
-var lineNumber = regexp.MustCompile(`line \d+: `)
-
-func (c *Config) decode(data []byte) (err error) {
-	if data, c.Deprecations, err = migrate(data); err != nil {
-		return err
-	}
-	if err = yaml.UnmarshalStrict(data, c); err == nil {
-		return nil
-	}
-	if len(c.Deprecations) > 0 { // The lines have moved.
-		err = errors.New(lineNumber.ReplaceAllString(err.Error(), ""))
-	}
-	return withoutTypes(err)
 }
 
 // goTypes are the parts of an error of the YAML package that name types of this program.

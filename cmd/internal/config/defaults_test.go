@@ -79,7 +79,6 @@ type bounds struct {
 type schema struct {
 	bounds
 	Description             string
-	Deprecated              bool
 	Ref                     string `json:"$ref"`
 	Definitions, Properties map[string]schema
 	Items                   *schema
@@ -196,14 +195,11 @@ type defaultField struct {
 	embed func(value any) any
 }
 
-// fieldsOf returns the fields that are not deprecated, by their paths.
+// fieldsOf returns the fields by their paths.
 func fieldsOf(defaults schema, definitions map[string]schema) map[string]defaultField {
 	fields := map[string]defaultField{}
 	var visit func(path string, s schema, embed func(any) any)
 	visit = func(path string, s schema, embed func(any) any) {
-		if s.Deprecated {
-			return
-		}
 		if name, isRef := strings.CutPrefix(s.Ref, "#/definitions/"); isRef {
 			s = definitions[name]
 		}

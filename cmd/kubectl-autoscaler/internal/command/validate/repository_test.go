@@ -360,7 +360,6 @@ func TestConfig(t *testing.T) {
 		"accepts one that is on":             {"config: {metricsAPIs: {external: true}}", withMetric(external), outcome{}},
 		"keeps the chart's default endpoint": {"config: {limits: {maxReplicas: 10}}", tree{"p.yaml": profile}, outcome{}},
 		"reads the values of a parent chart": {"autoscale-operator: {config: {limits: {maxReplicas: 10}}}", withMetric("{name: m, resource: {name: memory, target: {type: AverageValue, averageValue: 512Mi}}}"), outcome{cli.ExitFound, []string{"at most 10 replicas"}}},
-		"reads a deprecated key":             {"config: {limits: {max_replicas: 10}}", tree{"web.yaml": webCPU + "---\n" + webDeployment}, outcome{cli.ExitFound, []string{"at most 10 replicas"}}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			enter(t, tc.files, tree{"values.txt": tc.values})

@@ -69,8 +69,6 @@ func Read(path string) (*Installation, error) {
 	if !in.IsValues {
 		return in, nil
 	}
-	// The operator has the same defaults, and the chart's would collide with the deprecated spellings of these keys.
-	defaults = merge(defaults, values{"config": values{"limits": nil, "claims": nil}})
 	if err := in.setValues(merge(defaults, given)); err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
