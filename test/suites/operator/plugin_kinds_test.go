@@ -101,7 +101,6 @@ func TestPluginWithOtherKinds(t *testing.T) {
 			explained := c.plugin(reader, "explain", kind.Resource).out
 			assert.Contains(t, explained, "scales "+kind.Kind+" web: ")
 			assert.Regexp(t, `Count +4 wanted.*\nOwner +this AutoScaler, Held .*\nGuard +closed: `, explained)
-			assert.NotContains(t, c.plugin(reader, "explain", kind.Resource, "-o", "json").out, `"deployment"`)
 
 			onCall := c.userWith("on-call-"+kind.Resource, "get,patch autoscalers.autoscale.example.com", "patch "+kind.Resource+"/scale."+kind.GroupKind().Group)
 			paused := c.plugin(onCall, "pause", kind.Resource, "--replicas=9")

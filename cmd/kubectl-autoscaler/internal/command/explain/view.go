@@ -33,11 +33,9 @@ type View struct {
 	PollSeconds int32  `json:"pollIntervalSeconds"`
 	// BlockedReason is the reason of AbleToScale if writes are not allowed.
 	BlockedReason string `json:"blockedReason,omitempty"`
-	// Workload is nil if the target does not exist or cannot be read. Deployment has the same counts, but only for
-	// that kind.
-	Workload   *Workload   `json:"workload,omitempty"`
-	Deployment *Deployment `json:"deployment,omitempty"`
-	Binding    *Binding    `json:"binding,omitempty"`
+	// Workload is nil if the target does not exist or cannot be read.
+	Workload *Workload `json:"workload,omitempty"`
+	Binding  *Binding  `json:"binding,omitempty"`
 	// A workload at 0 is Idle if the AutoScaler will wake it for one of the reasons in WakesWhen, and Stopped if
 	// someone else scaled it to 0.
 	Idle      bool     `json:"idle,omitempty"`
@@ -63,7 +61,6 @@ type View struct {
 	Next        []Move `json:"next"`
 	NextUnknown string `json:"nextUnknown,omitempty"`
 	// ReadErrors has the error for each part that could not be read: workload, pods, binding, guard, policies and operator.
-	// A Deployment's error is also under deployment.
 	ReadErrors map[string]string `json:"readErrors,omitempty"`
 
 	// outage is empty unless it is known that no operator runs for the namespace.
@@ -90,12 +87,6 @@ func (v *View) recordError(part string, err error) {
 type Workload struct {
 	Replicas *int32 `json:"replicas,omitempty"`
 	Ready    *int32 `json:"readyReplicas,omitempty"`
-}
-
-// Deployment has a Deployment's replica counts.
-type Deployment struct {
-	Replicas int32 `json:"replicas"`
-	Ready    int32 `json:"readyReplicas"`
 }
 
 // Write is a change of the count. From is nil if the status no longer has it.
@@ -190,11 +181,7 @@ func waitsFor(a *v1alpha1.AutoScaler) string {
 func (g *gatherer) addWorkload(ctx context.Context, v *View, target workload.Key) *workload.Workload {
 	w, err := targets.Get(ctx, g.client, v.Namespace, target)
 	if err != nil {
-		err = client.IgnoreNotFound(err)
-		v.recordError("workload", err)
-		if target.IsDeployment() {
-			v.recordError("deployment", err)
-		}
+		v.recordError("workload", client.IgnoreNotFound(err))
 		return nil
 	}
 	v.Workload = &Workload{}
@@ -203,9 +190,6 @@ func (g *gatherer) addWorkload(ctx context.Context, v *View, target workload.Key
 	}
 	if w.HasReady {
 		v.Workload.Ready = &w.Ready
-	}
-	if target.IsDeployment() {
-		v.Deployment = &Deployment{Replicas: w.Replicas, Ready: w.Ready}
 	}
 	return w
 }
