@@ -189,10 +189,6 @@ func (m *Managers) findLive(ctx context.Context, k *managerKind, namespace, targ
 		}
 		return found == nil
 	})
-	if apierrors.IsForbidden(err) && slices.Contains(optionalManagers, k.resource) {
-		m.notServed.Add(k, nil, m.options.Interval) // the failing watch logs it
-		return nil, nil
-	}
 	if err != nil {
 		err = fmt.Errorf("looking up %s of %s: %w", k.resource, qualified(namespace, target), err)
 	}

@@ -65,10 +65,6 @@ func DefaultManagers() []ManagerConfig {
 	}
 }
 
-// optionalManagers are skipped if the operator may not list them. Roles that were written for a release
-// lack them, and would otherwise block every new claim after an upgrade.
-var optionalManagers = []string{"datadogpodautoscalers.datadoghq.com", rolloutResource}
-
 // compileManagers validates the registered kinds and compiles their targets.
 func compileManagers(configs []ManagerConfig) ([]*expr.Program, error) {
 	var errs field.ErrorList

@@ -2,14 +2,10 @@ package binding
 
 import (
 	"testing"
-	"testing/synctest"
-	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"example.com/platform/autoscale-operator/test/env/builders"
 )
@@ -47,18 +43,6 @@ func TestFind(t *testing.T) {
 		eachFind(t, newManagers(t, nil, a, b), "Pool.example.com:web", func(t *testing.T, err error) {
 			t.Helper()
 			assert.ErrorContains(t, err, `"a" already scales Pool "web"`)
-		})
-	})
-	t.Run("skips an optional kind only for 10 s after it was forbidden", func(t *testing.T) {
-		synctest.Test(t, func(t *testing.T) {
-			failing := map[string]error{"RolloutList": apierrors.NewForbidden(schema.GroupResource{}, "", nil)}
-			m := newManagers(t, failing)
-			require.NoError(t, m.Find(t.Context(), "shop", "web"))
-			failing["RolloutList"] = assert.AnError
-			<-time.After(9 * time.Second)
-			require.NoError(t, m.Find(t.Context(), "shop", "web"))
-			<-time.After(2 * time.Second)
-			assert.ErrorIs(t, m.Find(t.Context(), "shop", "web"), assert.AnError)
 		})
 	})
 }

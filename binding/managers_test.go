@@ -217,11 +217,9 @@ func TestFindLive(t *testing.T) {
 		assert.ErrorContains(t, m.FindLive(t.Context(), "shop", "web"), `HorizontalPodAutoscaler "a"`)
 		assert.ErrorContains(t, m.FindLive(t.Context(), "shop", "worker"), `ScaledObject "b"`)
 	})
-	t.Run("skips a forbidden kind only if a release's roles lack it", func(t *testing.T) {
+	t.Run("fails for a kind that it may not list", func(t *testing.T) {
 		forbidden := apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("no role"))
-		m := newManagers(t, map[string]error{"RolloutList": forbidden, "DatadogPodAutoscalerList": forbidden})
-		require.NoError(t, m.FindLive(t.Context(), "shop", "web"))
-		m = newManagers(t, map[string]error{"ScaledObjectList": forbidden})
+		m := newManagers(t, map[string]error{"RolloutList": forbidden})
 		assert.ErrorIs(t, m.FindLive(t.Context(), "shop", "web"), forbidden)
 	})
 	t.Run("asks for a kind that is not installed once per second", func(t *testing.T) {

@@ -6,9 +6,7 @@ import (
 	"sync"
 )
 
-// advisories are the formats of the warnings that must not fail a check of manifests. Every warning that is added
-// after the first release belongs here, because a pipeline that treats warnings as errors has to keep passing.
-// Released plugins recognize an advisory by its format, so rewording one makes them treat it as a warning.
+// advisories are the formats of the warnings that must not fail a check of manifests.
 var advisories = []string{
 	warnAboveMaxInRollout,
 	warnAboveMaxWhileBusy,

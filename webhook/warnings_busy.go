@@ -14,7 +14,8 @@ const (
 		"to let the other pods go first, ask the platform's administrator to set config.markPods in the chart's values"
 	warnKindWithoutOrder = "spec.metrics: the operator cannot choose which pods a %s removes, so with a busyThreshold it shrinks only " +
 		"while none of its pods is busy, or after maxBusyWaitSeconds"
-	warnAboveMaxWhileBusy    = warnAboveMax + ", but busy pods can delay that by up to %d s (maxBusyWaitSeconds)" + scaleNow
+	warnAboveMaxWhileBusy = warnAboveMax + ", but busy pods can delay that by up to %d s (maxBusyWaitSeconds); " +
+		"to do it now, run this only after the deploy, and only if running jobs may be lost: %s"
 	warnRunningJobsUncounted = "spec.metrics[%d]: has no target, so unless another metric counts running jobs, workers that keep up with their queue " +
 		"are removed after maxBusyWaitSeconds, busy or not; give it a target, such as the jobs that one pod runs at a time"
 

@@ -26,7 +26,6 @@ const (
 	warnOtherTarget    = "spec.targetRef.name: this AutoScaler scales %s, and %s exists too; if Kustomize renames them, it needs config/kustomize/namereference.yaml"
 	warnTargetMissing  = "spec.targetRef.name: %s does not exist in namespace %q yet; the AutoScaler waits for it"
 	warnKindMissing    = "spec.targetRef.kind: the cluster does not serve %s of %s yet; the AutoScaler waits for its CRD"
-	warnSameName       = "spec.targetRef.kind: Deployment %q exists too; before rolling the operator back to a version without kinds, see docs/rollback.md"
 	warnFlaggerTarget  = "spec.targetRef.name: Flagger keeps %s at 0 between releases and serves from its copy; scale %q instead"
 	warnControlled     = "spec.targetRef.name: %s is controlled by %s %q; make sure that its controller does not set %s"
 	warnDeletesVolumes = "spec.targetRef.name: %s has persistentVolumeClaimRetentionPolicy.whenScaled: Delete, so every scale-down deletes volumes"
@@ -36,7 +35,6 @@ const (
 	warnNotStartIdle   = "spec.targetRef.name: %s is scaled to 0 and will count as stopped; set scaleToZero.startIdle before its other autoscaler is removed, or else scale it to 1 afterwards"
 	warnReplicasSet    = "spec.targetRef.name: %s of %s was last set by %s; if your manifest sets this field, remove it as docs/tasks/remove-replicas.md describes"
 	warnAboveMax       = "spec.maxReplicas: %s has %d replicas and will be scaled down to %d by the usual steps, while all metrics are valid"
-	scaleNow           = "; to do it now, run %s"
 	raiseOrScale       = "; if it needs them, raise the maximum; to skip the steps, run this after the deploy: %s"
 
 	warnAboveMaxInRollout = "spec.maxReplicas: %s has %d replicas and a rollout that is waiting for new pods; until that finishes or is undone, " +
@@ -80,17 +78,16 @@ func (v *AutoScalerValidator) getWorkload(ctx context.Context, kind workload.Kin
 
 // neighborWarnings are about other workloads that can be mistaken for the target.
 func (v *AutoScalerValidator) neighborWarnings(ctx context.Context, a *v1alpha1.AutoScaler, kind workload.Kind) []string {
-	find := func(kind workload.Kind, name string) *workload.Workload {
+	find := func(name string) *workload.Workload {
 		w, _ := workload.Get(ctx, v.Cached, kind, types.NamespacedName{Namespace: a.Namespace, Name: name})
 		return w
 	}
 	var warnings warningList
 	target := targetOf(a)
-	if a.Name != target.Name() && find(kind, a.Name) != nil {
+	if a.Name != target.Name() && find(a.Name) != nil {
 		warnings = append(warnings, fmt.Sprintf(warnOtherTarget, target.Describe(), kind.Key(a.Name).Describe()))
 	}
-	warnings.addIf(!target.IsDeployment() && find(workload.Deployment, target.Name()) != nil, warnSameName, target.Name())
-	if primary := find(kind, target.Name()+flaggerSuffix); primary != nil {
+	if primary := find(target.Name() + flaggerSuffix); primary != nil {
 		owner := primary.Controller()
 		warnings.addIf(owner != nil && strings.HasPrefix(owner.APIVersion, "flagger.app/"), warnFlaggerTarget, target.Describe(), primary.GetName())
 	}
@@ -145,9 +142,7 @@ func aboveMaxWarning(a *v1alpha1.AutoScaler, w *workload.Workload, maxReplicas i
 	}
 	wait := ptr.Deref(a.Spec.MaxBusyWaitSeconds, v1alpha1.DefaultMaxBusyWaitSeconds)
 	if a.SparesBusyPods() && wait > 0 {
-		// Released plugins recognize this warning by its format, so the caution is part of an argument.
-		command := "this only after the deploy, and only if running jobs may be lost: " + spec.ScaleNowCommand(a, maxReplicas)
-		return fmt.Sprintf(warnAboveMaxWhileBusy, w.Key().Describe(), w.Replicas, maxReplicas, wait, command)
+		return fmt.Sprintf(warnAboveMaxWhileBusy, w.Key().Describe(), w.Replicas, maxReplicas, wait, spec.ScaleNowCommand(a, maxReplicas))
 	}
 	return fmt.Sprintf(warnAboveMax+raiseOrScale, w.Key().Describe(), w.Replicas, maxReplicas, spec.ScaleNowCommand(a, maxReplicas))
 }

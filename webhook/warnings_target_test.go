@@ -54,10 +54,6 @@ func TestTargetWarnings(t *testing.T) {
 			web().Workload(statefulSet, "web").Obj(), []client.Object{object(statefulSet, `{persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}}`)},
 			[]string{fmt.Sprintf(warnDeletesVolumes, `StatefulSet "web"`)},
 		},
-		"warns of a Deployment that an older operator would scale": {
-			web().Workload(statefulSet, "web").Obj(), []client.Object{object(statefulSet, `{}`), stopped},
-			[]string{fmt.Sprintf(warnSameName, "web")},
-		},
 		"warns of an unset count": {
 			web().Workload(cache, "web").Obj(), []client.Object{object(cache, `{}`)},
 			[]string{fmt.Sprintf(warnReplicasUnset, `Cache "web"`, "spec.size")},

@@ -45,7 +45,7 @@ func selectsByName(s *v1alpha1.MetricProfileSpec) bool {
 }
 
 // ownParameters are the parameters whose values an AutoScaler supplies. They exclude the declaration
-// of target_kind, which only lets older operators read a profile with targetKinds.
+// of target_kind, which profiles that were stored up to 0.7.1 can have.
 func ownParameters(s *v1alpha1.MetricProfileSpec) []v1alpha1.ProfileParameter {
 	if !setsKind(s) {
 		return s.Parameters
@@ -66,5 +66,5 @@ func kindParameterErrors(path *field.Path, s *v1alpha1.MetricProfileSpec) field.
 		return nil
 	}
 	return field.ErrorList{field.Invalid(path.Index(i).Child("name"), kindPlaceholder,
-		"the operator sets $target_kind in a profile with targetKinds; rename or remove the parameter. To declare it for older operators, set values to [Deployment] and default to Deployment")}
+		"the operator sets $target_kind in a profile with targetKinds; rename or remove the parameter")}
 }

@@ -37,7 +37,7 @@ func TestProfileTargetKinds(t *testing.T) {
 	}{
 		"inserts the kind":                                  {profile: profile(byKind, "*"), kind: "StatefulSet", query: `sum(load{kind="StatefulSet"})`},
 		"reads an empty kind as Deployment":                 {profile: profile(byKind, "Deployment"), query: `sum(load{kind="Deployment"})`},
-		"overrides the declaration for older operators":     {profile: withParameter(profile(byKind, "*"), "Deployment"), kind: "Rollout", query: `sum(load{kind="Rollout"})`},
+		"overrides the declaration in a stored profile":     {profile: withParameter(profile(byKind, "*"), "Deployment"), kind: "Rollout", query: `sum(load{kind="Rollout"})`},
 		"leaves a stored parameter of that name alone":      {profile: withParameter(profile(byKind), "video", "audio"), kind: "StatefulSet", query: `sum(load{kind="video"})`},
 		"leaves that name in a stored string alone":         {profile: profile(`sum(load{a="$target_kind"})`), query: `sum(load{a="$target_kind"})`},
 		"allows all kinds if the name is not used":          {profile: profile("sum(load{namespace=$namespace})"), kind: "StatefulSet", query: `sum(load{namespace="production"})`},

@@ -49,7 +49,6 @@ var exemptions = map[string][]string{
 		"the ScaleBinding of %s would be named",
 		"rename one of the two workloads",
 		"the cluster does not serve %s of %s yet",
-		"before rolling the operator back to a version without kinds",
 		"so every scale-down deletes volumes",
 		"the AutoScaler does nothing until that is set",
 		"the operator cannot choose which pods a %s removes",

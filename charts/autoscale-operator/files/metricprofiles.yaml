@@ -26,10 +26,6 @@ cpu:
   allowedNamespaces: ["*"]
   targetKinds: ["*"]
   requireNamespaceMatcher: true
-  parameters:
-    # The operator sets $target_kind itself. This declaration is for older operators, which read
-    # these profiles during an upgrade and after a rollback.
-    - &targetKind {name: target_kind, values: [Deployment], default: Deployment}
   perPod:
     resource: cpu
     relativeToRequest: true
@@ -93,7 +89,6 @@ cpu-cores:
   allowedNamespaces: ["*"]
   targetKinds: ["*"]
   requireNamespaceMatcher: true
-  parameters: [*targetKind]
   perPod:
     resource: cpu
     query: *cpuPerPod
@@ -117,7 +112,6 @@ memory:
   allowedNamespaces: ["*"]
   targetKinds: ["*"]
   requireNamespaceMatcher: true
-  parameters: [*targetKind]
   perPod:
     resource: memory
     relativeToRequest: true
@@ -172,7 +166,6 @@ memory-bytes:
   allowedNamespaces: ["*"]
   targetKinds: ["*"]
   requireNamespaceMatcher: true
-  parameters: [*targetKind]
   perPod:
     resource: memory
     query: *memoryPerPod
@@ -198,7 +191,6 @@ http-requests:
     - name: metric
       pattern: http_[a-z_]+_(total|count)
       default: http_requests_total
-    - *targetKind
   perPod:
     # irate ignores that a series has ended, and the plain selector does not.
     query: |

@@ -56,15 +56,3 @@ configuration. Any other edit keeps the checksum and is validated. */ -}}
     object.metadata.?annotations[?'autoscale.example.com/chart-checksum'].orValue('') ==
     (oldObject == null ? '' : oldObject.metadata.?annotations[?'autoscale.example.com/chart-checksum'].orValue(''))
 {{- end -}}
-
-{{- /* An older CRD would silently drop perPod. */ -}}
-{{- define "autoscale-operator.refuseOutdatedProfileCRD" -}}
-{{- if not .Values.crds.enabled }}
-{{- $crd := lookup "apiextensions.k8s.io/v1" "CustomResourceDefinition" "" "metricprofiles.autoscale.example.com" }}
-{{- range dig "spec" "versions" list $crd }}
-{{- if not (dig "schema" "openAPIV3Schema" "properties" "spec" "properties" "perPod" "" .) }}
-{{- fail "crds.enabled is false, and the cluster's MetricProfile CRD is too old for the chart's profiles: it has no spec.perPod. Update the CRDs first: upgrade the release that has them, or run kubectl apply --server-side --force-conflicts -f config/crd" }}
-{{- end }}
-{{- end }}
-{{- end }}
-{{- end -}}

@@ -6,7 +6,6 @@ place. Helm 3 would also never update a custom resource in the upgrade that adop
 that exists is listed in the release as well, exactly as it is stored: Helm then checks who owns
 it, and a rollback finds it. */ -}}
 {{- if (.Values.metricProfiles).enabled }}
-{{- include "autoscale-operator.refuseOutdatedProfileCRD" . }}
 {{- $served := .Capabilities.APIVersions.Has "autoscale.example.com/v1alpha1/MetricProfile" }}
 {{- range $name, $spec := include "autoscale-operator.metricProfiles" . | fromJson }}
 {{- $wanted := dict "root" $ "name" $name "spec" $spec "checksum" (toJson $spec | sha256sum) }}

@@ -61,7 +61,7 @@ func (r *Reader) Inspect(ctx context.Context, s *State, request Request, result 
 	}
 }
 
-// newestRevision returns nil if the revision is not known, for example because a role predates this permission.
+// newestRevision returns nil if the revision is not known, for example because a role lacks the permission.
 func (r *Reader) newestRevision(ctx context.Context, e *reading) *workload.Revision {
 	w := e.Target.Object
 	if e.state.revision == nil {

@@ -1,4 +1,4 @@
-# expect: spec.parameters[0].name: Invalid value: "target_kind": the operator sets $target_kind in a profile with targetKinds; rename or remove the parameter. To declare it for older operators, set values to [Deployment] and default to Deployment
+# expect: spec.parameters[0].name: Invalid value: "target_kind": the operator sets $target_kind in a profile with targetKinds; rename or remove the parameter
 apiVersion: autoscale.example.com/v1alpha1
 kind: MetricProfile
 metadata:

@@ -45,7 +45,7 @@ func TestTargetKinds(t *testing.T) {
 		})
 	}
 
-	t.Run("are in the configuration only if there are any, because an older operator rejects the key", func(t *testing.T) {
+	t.Run("are in the configuration only if there are any", func(t *testing.T) {
 		objects, err := renderKinds(t, statefulSet)
 		require.NoError(t, err)
 		assert.Contains(t, config(objects), "kind: StatefulSet")

@@ -17,7 +17,6 @@ import (
 	"example.com/platform/autoscale-operator/charts"
 	"example.com/platform/autoscale-operator/scaling/prometheus"
 	"example.com/platform/autoscale-operator/scaling/spec"
-	"example.com/platform/autoscale-operator/test/env/builders"
 	"example.com/platform/autoscale-operator/test/env/chart"
 )
 
@@ -67,19 +66,6 @@ func TestMetricProfiles(t *testing.T) {
 		require.Len(t, embedded, len(rendered))
 		for _, p := range embedded {
 			assert.Equal(t, rendered[p.Name].Spec, p.Spec, p.Name)
-		}
-	})
-	t.Run("give a Deployment the same queries once an older CRD has dropped the newer fields", func(t *testing.T) {
-		for name, p := range metricProfiles(t, chart.Set(withProfiles)) {
-			a := builders.MakeAutoScaler("production", "web").Metric("load", name, "60").Obj()
-			want, err := spec.MetricQuery(a, 0, p)
-			require.NoError(t, err)
-
-			p.Spec.TargetKinds, p.Spec.PerPod = nil, nil
-			assert.Empty(t, spec.ValidateMetricProfile(p), name)
-			got, err := spec.MetricQuery(a, 0, p)
-			require.NoError(t, err)
-			assert.Equal(t, want, got, name)
 		}
 	})
 	t.Run("measure pods with one query per namespace and without kube-state-metrics", func(t *testing.T) {
@@ -197,17 +183,4 @@ func TestFC46_MetricProfileHooks(t *testing.T) {
 			assert.Equal(t, everyHook, hook.Annotations[hookAnnotation])
 		})
 	}
-
-	t.Run("do not run if a CRD outside the release would drop perPod", func(t *testing.T) {
-		crd := find(t, render(t), "CustomResourceDefinition", "metricprofiles.autoscale.example.com")
-		release, values := upgradeOf(t), chart.Set(withProfiles+",crds.enabled=false")
-		release.Stored = []*unstructured.Unstructured{crd}
-		_, err := chart.Render(release, values)
-		require.NoError(t, err)
-
-		version := crd.Object["spec"].(map[string]any)["versions"].([]any)[0].(map[string]any)
-		unstructured.RemoveNestedField(version, "schema", "openAPIV3Schema", "properties", "spec", "properties", "perPod")
-		_, err = chart.Render(release, values)
-		assert.ErrorContains(t, err, "Update the CRDs first")
-	})
 }

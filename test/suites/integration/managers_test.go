@@ -50,6 +50,7 @@ func allow(t *testing.T, user string, verbs ...string) {
 	t.Helper()
 	role := &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: user}, Rules: []rbacv1.PolicyRule{
 		{APIGroups: []string{"autoscaling"}, Resources: []string{"horizontalpodautoscalers"}, Verbs: []string{"list"}},
+		{APIGroups: []string{"argoproj.io", "datadoghq.com"}, Resources: []string{"rollouts", "datadogpodautoscalers"}, Verbs: []string{"list"}},
 		{APIGroups: []string{"keda.sh", "datadoghq.com"}, Resources: []string{"scaledobjects", "watermarkpodautoscalers"}, Verbs: verbs},
 	}}
 	err := admin.Create(t.Context(), role)

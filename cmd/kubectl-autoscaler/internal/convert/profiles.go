@@ -93,8 +93,7 @@ func (d *Draft) addChartProfile(resource v1alpha1.ResourceName, targetType v1alp
 	return nil
 }
 
-// podsOfTarget selects the series of the workload's pods, as the chart's MetricProfiles do. For a Deployment, whose
-// kind is empty, it avoids $target_kind, which older operators do not know.
+// podsOfTarget selects the series of the workload's pods, as the chart's MetricProfiles do. A Deployment's kind is empty.
 func podsOfTarget(kind string) string {
 	const throughReplicaSets = ` and on (pod) (
   label_replace(kube_pod_owner{namespace=$namespace, owner_kind="ReplicaSet"}, "replicaset", "$1", "owner_name", "(.+)")

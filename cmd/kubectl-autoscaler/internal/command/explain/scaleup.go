@@ -70,16 +70,8 @@ type Stage struct {
 	Gated bool `json:"gated,omitempty"`
 }
 
-// lastScaleUp falls back on the last write, which is all that an older operator records.
-func lastScaleUp(a *v1alpha1.AutoScaler) *v1alpha1.ScaleUp {
-	if w := lastWrite(a); w != nil && w.From != nil && w.To > *w.From {
-		return &v1alpha1.ScaleUp{From: *w.From, To: w.To, Time: w.Time}
-	}
-	return a.Status.LastScaleUp
-}
-
 func (g *gatherer) addScaleUp(ctx context.Context, v *View, a *v1alpha1.AutoScaler, w *workload.Workload, now time.Time) {
-	write := lastScaleUp(a)
+	write := a.Status.LastScaleUp
 	if write == nil || w == nil {
 		return
 	}

@@ -72,7 +72,7 @@ func (o *options) writeText(out io.Writer, r *check.Report) error {
 	return err
 }
 
-// jsonReport is the output of -o json. Fields may be added but never removed.
+// jsonReport is the output of -o json.
 type jsonReport struct {
 	Findings []jsonFinding `json:"findings"`
 	Accepted []jsonFinding `json:"accepted,omitempty"`

@@ -53,10 +53,10 @@ func TestWorkloadKinds(t *testing.T) {
 		"and so is a misspelled kind":          {nil, []string{scaler("web", "kind: deployment")}, cli.ExitFound, []string{"error .*kind: Deployment"}},
 		"a Deployment is not the StatefulSet of its name": {
 			configured, []string{object(deploymentKind, "replicas: 3"), scaler("web", statefulSet)}, cli.ExitOK,
-			[]string{`note .*StatefulSet "web" is not among the given files`, `warning .*Deployment "web" exists too`},
+			[]string{`note .*StatefulSet "web" is not among the given files`},
 		},
 		"the two have separate owners": {
-			configured, []string{object(deploymentKind, requests), object(statefulSet, requests), hpa, scaler("web", statefulSet)}, cli.ExitOK, []string{`warning .*Deployment "web" exists too`},
+			configured, []string{object(deploymentKind, requests), object(statefulSet, requests), hpa, scaler("web", statefulSet)}, cli.ExitOK, nil,
 		},
 		"a second owner is rejected": {
 			configured, []string{object(statefulSet, requests), scaler("web", statefulSet), scaler("second", statefulSet)}, cli.ExitFound, []string{`error .*AutoScaler "web" already scales StatefulSet "web"`},
@@ -80,7 +80,7 @@ func TestWorkloadKinds(t *testing.T) {
 		"a Rollout is both a workload and a manager": {
 			configured,
 			[]string{object(deploymentKind, requests), object(rollout, "workloadRef: {"+deploymentKind+", name: web, scaleDown: onsuccess}"), scaler("web", rollout), scaler("old", deploymentKind)}, cli.ExitFound,
-			[]string{"note Rollout .*spec.replicas is not set", `warning .*Deployment "web" exists too`, `error .*Rollout "web" already scales Deployment "web"`},
+			[]string{"note Rollout .*spec.replicas is not set", `error .*Rollout "web" already scales Deployment "web"`},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
