@@ -50,7 +50,7 @@ suite() {
 	##@ A release (make test-release, or SUITES='twin busy' for a part) runs these:
 	operator) ## The binaries of the operator and the plugin, and the manual's commands, in real time.
 		go_test integration -parallel=4 ./test/suites/operator ;;
-	full) ## What CI runs in part: the gate against each release as it was built, the guard on all versions and kinds, and a day of noise.
+	full) ## What CI runs in part: the gate against the last release as it was built, the guard on all versions and kinds, and a day of noise.
 		go_test integration,release -parallel=4 ./test/suites/compat
 		tags=integration,release named_tests 'guard integration' TestOnAPIServer TestGuardOfKinds 'TestADayOfNoisyLoad.*' ;;
 	rest) ## Every tagged test that no other suite has, such as the plugin's on Prometheus and in Chromium.
@@ -73,7 +73,7 @@ suite() {
 		BUSY_SCALE_DOWNS=${SCALE_DOWNS:-200} long_test -run='^TestBusyPods$' ./test/suites/integration ;;
 	advice) ## What the advice of recommend does to a simulated fleet. SERVICES=60 SEED=2026
 		ADVICE_WORKLOADS=${SERVICES:-60} ADVICE_SEED=${SEED:-2026} long_test ./test/suites/advice ;;
-	upgrade) ## The tutorial, an upgrade from each release, and the rollback.
+	upgrade) ## The tutorial, an upgrade from the last release, and the rollback.
 		long_test ./test/suites/upgrade ;;
 	keda) ## The real KEDA and prometheus-adapter.
 		build etcd,kube-apiserver,controllers,prometheus,$keda_tools

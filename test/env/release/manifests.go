@@ -51,9 +51,6 @@ func (c Commit) Manifests(tb testing.TB, folder string) []Manifest {
 	return manifests
 }
 
-// Text returns all documents of the case.
-func (m Manifest) Text() string { return strings.Join(m.documents, "---") }
-
 // Objects returns the case's objects for a namespace, in the order of their creation. The last one is
 // the object under test.
 func (m Manifest) Objects(tb testing.TB, namespace string) []*unstructured.Unstructured {

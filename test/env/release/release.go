@@ -20,36 +20,8 @@ import (
 // Commit is the abbreviated hash of a released commit.
 type Commit string
 
-// The releases are named by their versions, except for the three that all reported 0.1.0. The last of those
-// added pod metrics, kinds other than Deployment, and scaling to zero.
-const (
-	CommitC90413b Commit = "c90413b"
-	CommitA57352c Commit = "a57352c"
-	Commit11455b0 Commit = "11455b0"
-	V020          Commit = "b3b2b63"
-	V030          Commit = "af153b4d"
-	V040          Commit = "22aaeecf"
-	V050          Commit = "0ed7fc17"
-	V060          Commit = "bd297f53"
-	V061          Commit = "81205fa1"
-	V062          Commit = "ee21fea5"
-	V063          Commit = "83adcf70"
-	V070          Commit = "11630ade"
-)
-
-// Latest is the newest release.
-const Latest = V070
-
-// All lists the releases, oldest first.
-var All = []Commit{CommitC90413b, CommitA57352c, Commit11455b0, V020, V030, V040, V050, V060, V061, V062, V063, V070}
-
-// Each runs a subtest for each release.
-func Each(t *testing.T, test func(*testing.T, Commit)) {
-	t.Helper()
-	for _, c := range All {
-		t.Run(string(c), func(t *testing.T) { test(t, c) })
-	}
-}
+// Latest is the last release, 0.7.1.
+const Latest Commit = "fad50e23"
 
 // Path returns the path of a file in the commit's sources. They are unpacked once into the shared
 // cache, because Go reuses compiled packages only at the same path. They get the checkout's API group

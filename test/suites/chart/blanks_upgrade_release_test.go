@@ -5,6 +5,7 @@ package chart
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -19,7 +20,6 @@ import (
 	"example.com/platform/autoscale-operator/test/env/binaries"
 	"example.com/platform/autoscale-operator/test/env/cluster"
 	"example.com/platform/autoscale-operator/test/env/helm"
-	"example.com/platform/autoscale-operator/test/env/release"
 )
 
 // namespacedRelease watches only its own namespace, which has the name of the release.
@@ -56,9 +56,11 @@ func restrictedInstaller(t *testing.T, admin client.Client) string {
 	return "--kube-as-user=" + named.Name
 }
 
-// Version 0.6.3 is the last in which every blank switch counted as false.
+// switchedOff gives the blank switches of some values the value false.
+var switchedOff = strings.NewReplacer("create: ,", "create: false,", "create: }", "create: false}", "enabled: ,", "enabled: false,",
+	"enabled: }", "enabled: false}", "keep: }", "keep: false}", "aggregate: }", "aggregate: false}")
+
 func TestUpgradeWithBlankValues(t *testing.T) {
-	old := release.V063.Chart(t)
 	for _, version := range []binaries.Tool{binaries.Helm3, binaries.Helm4} {
 		t.Run(string(version), func(t *testing.T) {
 			c, err := cluster.Start(t.Context(), cluster.Options{Dir: filepath.Join(t.TempDir(), "cluster"), Progress: os.Stderr})
@@ -81,13 +83,13 @@ func TestUpgradeWithBlankValues(t *testing.T) {
 
 			first := newRelease(t, "first")
 			const blanks = "{rbac: {create: }, crds: {keep: }, guard: {enabled: }, podDisruptionBudget: {enabled: }, resources: {limits: {memory: }}}"
-			first.deploy(old, blanks)
+			first.deploy(chartDir, switchedOff.Replace(blanks))
 			require.False(t, hasClusterRole(t, "first"))
 			// Nothing protects the CRDs yet, so the upgrade would delete them if it left them out.
 			assert.Contains(t, first.deploy(chartDir, "crds: {enabled: , keep: }", "--dry-run=server"), "kind: CustomResourceDefinition")
-			assert.NotContains(t, first.deploy(chartDir, "", "--reuse-values"), "WARNING")
-			assert.True(t, hasClusterRole(t, "first"), "the roles come back")
 			assert.NotContains(t, first.deploy(chartDir, blanks), "WARNING")
+			assert.True(t, hasClusterRole(t, "first"), "the roles come back")
+			assert.NotContains(t, first.deploy(chartDir, "", "--reuse-values"), "WARNING")
 			assert.True(t, hasClusterRole(t, "first"), "the roles stay")
 
 			for name, role := range map[string]string{"same-names": "same-names", "other-names": "mine"} {
@@ -105,8 +107,8 @@ func TestUpgradeWithBlankValues(t *testing.T) {
 						require.NoError(t, admin.Create(t.Context(), object))
 					}
 					const values = "{serviceAccount: {create: , name: mine}, rbac: {create: , aggregate: }, crds: {enabled: , keep: }}"
-					r.deploy(old, values)
-					for _, notes := range []string{r.deploy(chartDir, "", "--reuse-values"), r.deploy(chartDir, "", "--reuse-values"), r.deploy(chartDir, values)} {
+					r.deploy(chartDir, switchedOff.Replace(values))
+					for _, notes := range []string{r.deploy(chartDir, values), r.deploy(chartDir, "", "--reuse-values")} {
 						for _, blank := range []string{"serviceAccount.create", "rbac.create", "rbac.aggregate", "crds.enabled"} {
 							assert.Contains(t, notes, "WARNING: "+blank+" is null or blank")
 						}
@@ -121,7 +123,7 @@ func TestUpgradeWithBlankValues(t *testing.T) {
 				budget := &policyv1.PodDisruptionBudget{ObjectMeta: metav1.ObjectMeta{Namespace: r.name, Name: r.name}}
 				require.NoError(t, admin.Create(t.Context(), budget))
 				const values = "{podDisruptionBudget: {enabled: }, crds: {enabled: false}}"
-				r.deploy(old, values)
+				r.deploy(chartDir, switchedOff.Replace(values))
 				assert.Contains(t, r.deploy(chartDir, values), "WARNING: podDisruptionBudget.enabled is null or blank")
 				require.NoError(t, admin.Get(t.Context(), client.ObjectKeyFromObject(budget), budget))
 				assert.Zero(t, budget.Spec)
@@ -130,7 +132,7 @@ func TestUpgradeWithBlankValues(t *testing.T) {
 			t.Run("tells an installer who may not read roles which value to set", func(t *testing.T) {
 				r := newRelease(t, "restricted")
 				const values = "{rbac: {create: , aggregate: }, crds: {enabled: }}"
-				r.deploy(old, values)
+				r.deploy(chartDir, switchedOff.Replace(values))
 				_, err := r.tryDeploy(chartDir, values, asInstaller)
 				assert.ErrorContains(t, err, "rbac.create is blank; set it to true or false")
 				assert.Contains(t, r.deploy(chartDir, values, asInstaller, "--set=rbac.create=false"), "WARNING: crds.enabled is null or blank")

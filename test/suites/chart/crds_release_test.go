@@ -26,7 +26,7 @@ import (
 // The release is adopted from install.yaml, so kubectl owns the CRDs' annotations, and removes those that config/crd lacks.
 func TestCRDsThatLeaveTheRelease(t *testing.T) {
 	const name = "adopted"
-	old := release.V070.Chart(t)
+	old := release.Latest.Chart(t)
 	tools, err := binaries.Build(t.Context(), os.Stderr, binaries.Kubectl)
 	require.NoError(t, err)
 	for version, adopt := range map[binaries.Tool][]string{
@@ -79,7 +79,7 @@ func TestCRDsThatLeaveTheRelease(t *testing.T) {
 			require.ErrorContains(t, err, "metadata.resourceVersion")
 			requireKept("after a rollback to the revision that had them")
 			r.deploy(old, "", "--reset-values", "--set=crds.enabled=false")
-			kubectl("apply", "--server-side", "--force-conflicts", "-f", release.V070.Path(t, "config", "crd"))
+			kubectl("apply", "--server-side", "--force-conflicts", "-f", release.Latest.Path(t, "config", "crd"))
 			requireKept("after an upgrade to the earlier chart")
 
 			_, err = r.helm.Run(t.Context(), "uninstall", name, "--namespace="+name, "--wait")

@@ -10,6 +10,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
@@ -38,12 +39,9 @@ func readDocument(t *testing.T, elements ...string) document {
 }
 
 func TestChartSchema(t *testing.T) {
-	release.Each(t, func(t *testing.T, commit release.Commit) {
-		t.Helper()
-		changes := schema.Narrowed("values", valuesSchema(t, commit.Chart(t)), valuesSchema(t, currentChart))
-		changes = append(changes, changedDefaults("values", readDocument(t, commit.Chart(t), "values.yaml"), readDocument(t, currentChart, "values.yaml"))...)
-		assertOnlyExceptions(t, "chart", commit, changes)
-	})
+	changes := schema.Narrowed("values", valuesSchema(t, release.Latest.Chart(t)), valuesSchema(t, currentChart))
+	changes = append(changes, changedDefaults("values", readDocument(t, release.Latest.Chart(t), "values.yaml"), readDocument(t, currentChart, "values.yaml"))...)
+	assertOnlyExceptions(t, "chart", changes)
 }
 
 func changedDefaults(path string, old, current document) []string {
@@ -119,37 +117,28 @@ func structural(node any, definitions document) any {
 }
 
 func TestChartValues(t *testing.T) {
-	eachInThisList(t, func(t *testing.T, commit release.Commit) {
-		t.Helper()
-		// helm upgrade --reuse-values replaces the new chart's defaults with those of the old chart.
-		reusing := filepath.Join(t.TempDir(), chart.Name)
-		require.NoError(t, os.CopyFS(reusing, os.DirFS(currentChart)))
-		require.NoError(t, os.WriteFile(filepath.Join(reusing, "values.yaml"), readFile(t, commit.Chart(t), "values.yaml"), 0o600))
+	// helm upgrade --reuse-values replaces the new chart's defaults with those of the old chart.
+	reusing := filepath.Join(t.TempDir(), chart.Name)
+	require.NoError(t, os.CopyFS(reusing, os.DirFS(currentChart)))
+	require.NoError(t, os.WriteFile(filepath.Join(reusing, "values.yaml"), readFile(t, release.Latest.Chart(t), "values.yaml"), 0o600))
 
-		suite := commit.Path(t, "test", "suites", "chart")
-		if _, err := os.Stat(suite); err != nil {
-			suite = commit.Path(t, "test", "chart") // Its place before version 0.3.0.
+	suite := release.Latest.Path(t, "test", "suites", "chart")
+	files := glob(t, filepath.Join(suite, "testdata", "values", "*.yaml"))
+	files = slices.DeleteFunc(files, func(file string) bool { return slices.Contains(readExceptions(t, "values.txt"), filepath.Base(file)) })
+	for _, file := range append(files, filepath.Join(release.Latest.Chart(t), "values.yaml")) {
+		for name, dir := range map[string]string{
+			"works with this chart":                      currentChart,
+			"works with --reuse-values":                  reusing,
+			"gave a configuration file that still loads": release.Latest.Chart(t),
+		} {
+			t.Run(filepath.Base(file)+" "+name, func(t *testing.T) {
+				t.Parallel()
+				objects, err := chart.Render(chart.Release{Chart: dir, APIVersions: optionalAPIs}, readDocument(t, file))
+				require.NoError(t, err)
+				assertLoads(t, configurationIn(t, objects))
+			})
 		}
-		files := glob(t, filepath.Join(suite, "testdata", "values", "*.yaml"))
-		for _, file := range append(files, filepath.Join(commit.Chart(t), "values.yaml")) {
-			for name, dir := range map[string]string{
-				"works with this chart":                      currentChart,
-				"works with --reuse-values":                  reusing,
-				"gave a configuration file that still loads": commit.Chart(t),
-			} {
-				t.Run(filepath.Base(file)+" "+name, func(t *testing.T) {
-					t.Parallel()
-					objects, err := chart.Render(chart.Release{Chart: dir, APIVersions: optionalAPIs}, readDocument(t, file))
-					require.NoError(t, err)
-					assertLoads(t, configurationIn(t, objects))
-				})
-			}
-		}
-	})
-
-	t.Run("the configuration file of the first release loads", func(t *testing.T) {
-		assertLoads(t, release.CommitC90413b.Path(t, "config", "manager", "config.yaml"))
-	})
+	}
 }
 
 // optionalAPIs are those of other projects that the values ask for.

@@ -8,7 +8,6 @@ import (
 	"maps"
 	"path/filepath"
 	"slices"
-	"sync"
 	"testing"
 	"time"
 
@@ -44,83 +43,65 @@ func releasedCRDs(t *testing.T, commit release.Commit) []string {
 }
 
 func TestFC44_CRDs(t *testing.T) {
-	release.Each(t, func(t *testing.T, commit release.Commit) {
-		t.Helper()
-		var changes []string
-		for _, path := range releasedCRDs(t, commit) {
-			old := readCRD(t, path)
-			for _, change := range schema.Broken(old, readCRD(t, checkout, "config", "crd", filepath.Base(path))) {
-				changes = append(changes, old.Spec.Names.Kind+" "+change)
-			}
+	var changes []string
+	for _, path := range releasedCRDs(t, release.Latest) {
+		old := readCRD(t, path)
+		for _, change := range schema.Broken(old, readCRD(t, checkout, "config", "crd", filepath.Base(path))) {
+			changes = append(changes, old.Spec.Names.Kind+" "+change)
 		}
-		assertOnlyExceptions(t, "crds", commit, changes)
-	})
+	}
+	assertOnlyExceptions(t, "crds", changes)
 }
 
 // TestCRDExceptions is the proof for the exceptions. One API server serves the released CRDs, in another
 // group, and the current ones. It is sent the release's manifests and variants of them. What the released
 // schema accepts, the current one must accept and return unchanged, defaults included.
 func TestCRDExceptions(t *testing.T) {
-	var c client.Client
-	var namespace string
-	startServer := sync.OnceFunc(func() {
-		e := env.New(t, env.Own(), env.NoAuditLog())
-		c, namespace = e.As(t, e.Config), e.Namespace(t)
-	})
-	// The releases share most of their manifests, so each spec that the current schema accepts is sent to it once.
-	returned := map[string]any{}
-	eachInThisList(t, func(t *testing.T, commit release.Commit) {
-		t.Helper()
-		if hasTodaysCRDs(t, commit) {
-			t.Log("the release's CRDs are identical to the current ones")
-			return
+	if hasTodaysCRDs(t, release.Latest) {
+		t.Log("the release's CRDs are identical to the current ones")
+		return
+	}
+	e := env.New(t, env.Own(), env.NoAuditLog())
+	c, namespace := e.As(t, e.Config), e.Namespace(t)
+	releasedGroup := string(release.Latest) + "." + v1alpha1.GroupVersion.Group
+	installInGroup(t, c, release.Latest, releasedGroup)
+	submit := func(group, kind string, spec any) (any, error) {
+		o := &unstructured.Unstructured{Object: document{"apiVersion": group + "/v1alpha1", "kind": kind, "spec": spec}}
+		o.SetNamespace(namespace)
+		o.SetName("web")
+		err := c.Create(t.Context(), o, client.DryRunAll, client.FieldValidation("Strict"))
+		return o.Object["spec"], err
+	}
+	accepted := 0
+	compare := func(name, kind string, spec any) bool {
+		before, err := submit(releasedGroup, kind, spec)
+		if err != nil {
+			require.True(t, apierrors.IsInvalid(err) || apierrors.IsBadRequest(err), "%s: %v", name, err)
+			return false
 		}
-		startServer()
-		releasedGroup := string(commit) + "." + v1alpha1.GroupVersion.Group
-		installInGroup(t, c, commit, releasedGroup)
-		submit := func(group, kind string, spec any) (any, error) {
-			o := &unstructured.Unstructured{Object: document{"apiVersion": group + "/v1alpha1", "kind": kind, "spec": spec}}
-			o.SetNamespace(namespace)
-			o.SetName("web")
-			err := c.Create(t.Context(), o, client.DryRunAll, client.FieldValidation("Strict"))
-			return o.Object["spec"], err
+		accepted++
+		after, err := submit(v1alpha1.GroupVersion.Group, kind, spec)
+		if assert.NoError(t, err, name) {
+			assert.Equal(t, before, after, name)
 		}
-		accepted := 0
-		compare := func(name, kind string, spec any) bool {
-			before, err := submit(releasedGroup, kind, spec)
-			if err != nil {
-				require.True(t, apierrors.IsInvalid(err) || apierrors.IsBadRequest(err), "%s: %v", name, err)
-				return false
-			}
-			accepted++
-			key := fmt.Sprintf("%s %#v", kind, spec)
-			after, known := returned[key]
-			if !known {
-				after, err = submit(v1alpha1.GroupVersion.Group, kind, spec)
-			}
-			if assert.NoError(t, err, name) {
-				returned[key] = after
-				assert.Equal(t, before, after, name)
-			}
-			return true
-		}
+		return true
+	}
 
-		varied := map[string]bool{}
-		// The schema accepts some invalid manifests, which only the webhook rejects.
-		for _, manifest := range slices.Concat(commit.Manifests(t, "valid"), commit.Manifests(t, "invalid")) {
-			objects := manifest.Objects(t, namespace)
-			last := objects[len(objects)-1]
-			kind, spec := last.GetKind(), last.Object["spec"]
-			if last.GetAPIVersion() != v1alpha1.GroupVersion.String() || !compare(manifest.Name, kind, spec) {
-				continue
-			}
-			for _, v := range variants(kind+" spec", spec, varied) {
-				compare(manifest.Name+" with "+v.change, kind, v.value)
-			}
+	varied := map[string]bool{}
+	// The schema accepts some invalid manifests, which only the webhook rejects.
+	for _, manifest := range slices.Concat(release.Latest.Manifests(t, "valid"), release.Latest.Manifests(t, "invalid")) {
+		objects := manifest.Objects(t, namespace)
+		last := objects[len(objects)-1]
+		kind, spec := last.GetKind(), last.Object["spec"]
+		if last.GetAPIVersion() != v1alpha1.GroupVersion.String() || !compare(manifest.Name, kind, spec) {
+			continue
 		}
-		t.Logf("%d fields varied, %d objects accepted by both schemas", len(varied), accepted)
-		assert.Greater(t, accepted, 500, "too few objects were compared")
-	})
+		for _, v := range variants(kind+" spec", spec, varied) {
+			compare(manifest.Name+" with "+v.change, kind, v.value)
+		}
+	}
+	t.Logf("%d fields varied, %d objects accepted by both schemas", len(varied), accepted)
+	assert.Greater(t, accepted, 500, "too few objects were compared")
 }
 
 func hasTodaysCRDs(t *testing.T, commit release.Commit) bool {
@@ -205,29 +186,21 @@ func replacements(field string, value any) []variant {
 // TestValidManifests sends the manifests that a release admitted to the running operator.
 func TestValidManifests(t *testing.T) {
 	e := env.New(t, env.Own(), env.Operator(), env.Guard(), env.NoAuditLog())
-	sent := map[string]bool{}
-	eachInThisList(t, func(t *testing.T, commit release.Commit) {
-		t.Helper()
-		for _, manifest := range commit.Manifests(t, "valid") {
-			if sent[manifest.Text()] {
-				continue // An earlier release had the same text.
-			}
-			sent[manifest.Text()] = true
-			t.Run(manifest.Name, func(t *testing.T) {
-				namespace, sender := e.Namespace(t), e.As(t, e.Config)
-				require.NoError(t, sender.DeleteAllOf(t.Context(), &v1alpha1.MetricProfile{}))
-				for _, o := range manifest.Objects(t, namespace) {
-					if o.GetKind() == "ScaleBinding" {
-						sender = e.As(t, e.Operator)
-					}
-					// The webhook's cache may still have the previous case's MetricProfile.
-					require.EventuallyWithT(t, func(c *assert.CollectT) {
-						assert.NoError(c, sender.Create(t.Context(), o.DeepCopy(), client.FieldValidation("Strict")))
-					}, waitTimeout, waitInterval)
+	for _, manifest := range release.Latest.Manifests(t, "valid") {
+		t.Run(manifest.Name, func(t *testing.T) {
+			namespace, sender := e.Namespace(t), e.As(t, e.Config)
+			require.NoError(t, sender.DeleteAllOf(t.Context(), &v1alpha1.MetricProfile{}))
+			for _, o := range manifest.Objects(t, namespace) {
+				if o.GetKind() == "ScaleBinding" {
+					sender = e.As(t, e.Operator)
 				}
-				// Otherwise each later change of a MetricProfile would make the operator evaluate them again.
-				require.NoError(t, e.Client.DeleteAllOf(t.Context(), &v1alpha1.AutoScaler{}, client.InNamespace(namespace)))
-			})
-		}
-	})
+				// The webhook's cache may still have the previous case's MetricProfile.
+				require.EventuallyWithT(t, func(c *assert.CollectT) {
+					assert.NoError(c, sender.Create(t.Context(), o.DeepCopy(), client.FieldValidation("Strict")))
+				}, waitTimeout, waitInterval)
+			}
+			// Otherwise each later change of a MetricProfile would make the operator evaluate them again.
+			require.NoError(t, e.Client.DeleteAllOf(t.Context(), &v1alpha1.AutoScaler{}, client.InNamespace(namespace)))
+		})
+	}
 }

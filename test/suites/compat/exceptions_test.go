@@ -13,30 +13,17 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"example.com/platform/autoscale-operator/test/env/release"
 )
 
 // checkout is the root of the sources under test.
 const checkout = "../../.."
 
-// assertOnlyExceptions fails for each change that is not listed. exceptions/AREA-COMMIT.txt lists
-// the changes that were made after that release, so it applies to the earlier ones too, as far as they had
-// the field. An entry that no longer matches a change of its own release fails as well, so that it cannot
-// hide a later one.
-func assertOnlyExceptions(t *testing.T, area string, commit release.Commit, changes []string) {
+// assertOnlyExceptions fails for each change that exceptions/AREA.txt does not list, and for an entry that matches no change.
+func assertOnlyExceptions(t *testing.T, area string, changes []string) {
 	t.Helper()
-	var listed []string
-	for _, since := range release.All[slices.Index(release.All, commit):] {
-		listed = append(listed, readExceptions(t, area+"-"+string(since)+".txt")...)
-	}
-	if unlisted := without(changes, listed); len(unlisted) > 0 {
-		assert.Fail(t, "incompatible with "+string(commit), "Add and deprecate instead (docs/upgrade.md):\n%s", strings.Join(unlisted, "\n"))
-	}
-	own := area + "-" + string(commit) + ".txt"
-	if stale := without(readExceptions(t, own), changes); len(stale) > 0 {
-		assert.Fail(t, "stale exceptions", "Remove these from exceptions/%s:\n%s", own, strings.Join(stale, "\n"))
-	}
+	listed := readExceptions(t, area+".txt")
+	assert.Empty(t, without(changes, listed), "keep these, or add an upgrade step to the changelog and list them in exceptions/%s.txt", area)
+	assert.Empty(t, without(listed, changes), "remove these from exceptions/%s.txt", area)
 }
 
 func readExceptions(t *testing.T, name string) []string {

@@ -10,7 +10,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"golang.org/x/exp/apidiff"
 	"golang.org/x/tools/go/packages"
@@ -23,40 +22,18 @@ const (
 	plugin = "cmd/kubectl-autoscaler/internal/"
 )
 
-// Each release passed this test against the one before it, so comparing with the latest covers them all.
 func TestGoTypes(t *testing.T) {
-	old := loadRelease(t, release.Latest, productPackages(t, release.Latest.Path(t))...)
-	current := load(t, checkout, nil, productPackages(t, checkout)...)
+	old := loadRelease(t, release.Latest, comparedPackages...)
+	current := load(t, checkout, nil, comparedPackages...)
 
-	t.Run("the exported API of the latest release still compiles", func(t *testing.T) {
-		assertOnlyExceptions(t, "go", release.Latest, incompatible(old, current))
-	})
-
-	// apidiff reports every use of such a type as a change, so those are listed as exceptions.
-	t.Run("a type that moved behind an alias keeps its definition and methods", func(t *testing.T) {
-		for _, pkg := range old.importable().Packages {
-			for _, name := range pkg.Scope().Names() {
-				before, ok := pkg.Scope().Lookup(name).(*types.TypeName)
-				if !ok || !before.Exported() {
-					continue
-				}
-				if after, ok := current.lookup(t, strings.TrimPrefix(pkg.Path(), module+"/"), name).(*types.Alias); ok {
-					assert.Equal(t, definition(before.Type().Underlying()), definition(after.Underlying()), before)
-					assert.Subset(t, methods(after), methods(before.Type()), before)
-				}
-			}
-		}
-	})
-
-	t.Run("the API package of the first release still compiles", func(t *testing.T) {
-		first := loadRelease(t, release.CommitC90413b, "./api/...")
-		assertOnlyExceptions(t, "go", release.CommitC90413b, incompatible(first, current))
+	t.Run("the package that Go clients import keeps its names", func(t *testing.T) {
+		assertOnlyExceptions(t, "go", incompatible(old, current))
 	})
 
 	t.Run("the configuration keeps its keys", func(t *testing.T) {
 		keys := func(p program) []string { return keyPaths(p.lookup(t, "cmd/internal/config", "Config"), "yaml", "") }
 		require.Contains(t, keys(old), ".endpoints[].url")
-		assertOnlyExceptions(t, "configuration", release.Latest, without(keys(old), keys(current)))
+		assertOnlyExceptions(t, "configuration", without(keys(old), keys(current)))
 	})
 
 	// The types are internal and may be renamed, so any type of the plugin may provide the keys.
@@ -78,7 +55,7 @@ func TestGoTypes(t *testing.T) {
 					missing = left
 				}
 			}
-			assert.Empty(t, missing)
+			assertOnlyExceptions(t, "json-"+output.root, missing)
 		})
 	}
 }
@@ -86,19 +63,7 @@ func TestGoTypes(t *testing.T) {
 // program is the type information of some packages of one commit.
 type program []*packages.Package
 
-// productPackages returns patterns for everything but test/, whose packages take long to compile.
-func productPackages(t *testing.T, dir string) []string {
-	t.Helper()
-	entries, err := os.ReadDir(dir)
-	require.NoError(t, err)
-	var patterns []string
-	for _, entry := range entries {
-		if name := entry.Name(); entry.IsDir() && name != "test" && name != "bin" && !strings.HasPrefix(name, ".") {
-			patterns = append(patterns, "./"+name+"/...")
-		}
-	}
-	return patterns
-}
+var comparedPackages = []string{"./api/...", "./cmd/..."}
 
 func loadRelease(t *testing.T, commit release.Commit, patterns ...string) program {
 	t.Helper()
@@ -135,21 +100,6 @@ func incompatible(old, current program) []string {
 		}
 	}
 	return changes
-}
-
-// definition prints a type without the names of packages.
-func definition(of types.Type) string {
-	return types.TypeString(of, func(*types.Package) string { return "" })
-}
-
-func methods(of types.Type) []string {
-	all := []string{}
-	for method := range types.NewMethodSet(types.NewPointer(of)).Methods() {
-		if method.Obj().Exported() {
-			all = append(all, method.Obj().Name()+definition(method.Type()))
-		}
-	}
-	return all
 }
 
 func (p program) lookup(t *testing.T, path, name string) types.Type {

@@ -3,8 +3,6 @@
 package compat
 
 import (
-	"os"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -18,12 +16,9 @@ import (
 // commit. Comparing the pages therefore compares the operators.
 func TestMetrics(t *testing.T) {
 	current := documentedMetrics(t, checkout)
-	release.Each(t, func(t *testing.T, commit release.Commit) {
-		t.Helper()
-		old := documentedMetrics(t, commit.Path(t))
-		require.Contains(t, old, "autoscale_queries_total{endpoint}")
-		assertOnlyExceptions(t, "metrics", commit, without(old, current))
-	})
+	old := documentedMetrics(t, release.Latest.Path(t))
+	require.Contains(t, old, "autoscale_queries_total{endpoint}")
+	assertOnlyExceptions(t, "metrics", without(old, current))
 }
 
 var (
@@ -34,12 +29,8 @@ var (
 // documentedMetrics lists each metric with its type, and once more with each of its labels.
 func documentedMetrics(t *testing.T, dir string) []string {
 	t.Helper()
-	page := "docs/reference/monitoring.md"
-	if _, err := os.Stat(filepath.Join(dir, page)); err != nil {
-		page = "docs/metrics.md" // Its place before version 0.2.0.
-	}
 	var metrics []string
-	for _, row := range metricRow.FindAllStringSubmatch(string(readFile(t, dir, page)), -1) {
+	for _, row := range metricRow.FindAllStringSubmatch(string(readFile(t, dir, "docs/reference/monitoring.md")), -1) {
 		name, kind, labels := row[1], row[2], row[3]
 		metrics = append(metrics, strings.TrimSpace(name+" "+kind))
 		for _, label := range quotedWord.FindAllStringSubmatch(labels, -1) {

@@ -16,7 +16,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 
 	"example.com/platform/autoscale-operator/test/env"
-	"example.com/platform/autoscale-operator/test/env/release"
 )
 
 // A new Review note holds a replacement back, so that an unchanged helm upgrade fails or deletes the AutoScaler.
@@ -41,7 +40,7 @@ func TestPostRender(t *testing.T) {
 				changes = append(changes, filepath.Base(file)+": now deploys "+object)
 			}
 		}
-		assertOnlyExceptions(t, "replacements", release.Latest, changes)
+		assertOnlyExceptions(t, "replacements", changes)
 	})
 }
 

@@ -9,16 +9,6 @@ import (
 	"example.com/platform/autoscale-operator/test/env/release"
 )
 
-// eachInThisList runs a slow comparison for the latest release in CI, and for all of them in the release's list.
-func eachInThisList(t *testing.T, test func(*testing.T, release.Commit)) {
-	t.Helper()
-	if list.Release {
-		release.Each(t, test)
-		return
-	}
-	t.Run(string(release.Latest), func(t *testing.T) { test(t, release.Latest) })
-}
-
 // buildFlags spare CI from compiling a second version of the dependencies. The release's list uses the release's own.
 func buildFlags(t *testing.T, commit release.Commit, packages ...string) []string {
 	t.Helper()

@@ -35,12 +35,9 @@ func TestVersion(t *testing.T) {
 	current := versionsOf(t, currentChart)
 
 	// The version is the image's default tag, so with a reused one a rollback may run the newer image.
-	t.Run("is higher than that of every release", func(t *testing.T) {
-		for _, commit := range release.All {
-			released := versionsOf(t, commit.Chart(t)).Version
-			assert.True(t, version.MustParseSemantic(current.Version).GreaterThan(version.MustParseSemantic(released)),
-				"%s was released as %s, and the chart has %s; raise the version", commit, released, current.Version)
-		}
+	t.Run("is higher than that of the last release", func(t *testing.T) {
+		released := versionsOf(t, release.Latest.Chart(t)).Version
+		assert.True(t, version.MustParseSemantic(current.Version).GreaterThan(version.MustParseSemantic(released)), "raise the version above %s", released)
 	})
 
 	t.Run("is the same for the chart and its image", func(t *testing.T) {

@@ -26,6 +26,9 @@ import (
 	"example.com/platform/autoscale-operator/test/env/release"
 )
 
+// baseline is 0.7.0, with which docs/reference/performance.md compares.
+const baseline release.Commit = "11630ade"
+
 const (
 	// maxExtraWait is how much longer than an administrator another service account may wait during a burst.
 	maxExtraWait  = 2 * time.Second
@@ -97,7 +100,7 @@ func TestClientWithoutRetries(t *testing.T) {
 		name, binary string
 		flowSchema   bool
 	}{
-		{name: previous, binary: release.V070.Build(t, "manager")},
+		{name: previous, binary: baseline.Build(t, "manager")},
 		{name: current},
 		{name: current + " and the FlowSchema", flowSchema: true},
 	}
@@ -134,7 +137,7 @@ func TestStarvedServer(t *testing.T) {
 	var report strings.Builder
 	table := tabwriter.NewWriter(&report, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(table, "operator\tstored\ttook s\texits")
-	binaries := map[string]string{previous: release.V070.Build(t, "manager")}
+	binaries := map[string]string{previous: baseline.Build(t, "manager")}
 	stored := map[string]int{}
 	for range fromEnv(t, "ROUNDS", defaultRounds) {
 		for _, version := range []string{previous, current} {

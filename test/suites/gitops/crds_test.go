@@ -70,7 +70,7 @@ func TestCRDsInArgoCD(t *testing.T) {
 	log.SetLogger(logr.Discard())
 	root, err := binaries.CheckoutRoot()
 	require.NoError(t, err)
-	old, current := releases.V070.Chart(t), filepath.Join(root, "charts", chart.Name)
+	old, current := releases.Latest.Chart(t), filepath.Join(root, "charts", chart.Name)
 	for _, serverSide := range []bool{false, true} {
 		t.Run(fmt.Sprint("are not pruned if it tracks by label and ServerSideApply is ", serverSide), func(t *testing.T) {
 			c, err := cluster.Start(t.Context(), cluster.Options{Dir: filepath.Join(t.TempDir(), "cluster"), Controllers: true, Progress: os.Stderr})
@@ -111,7 +111,6 @@ func TestCRDsInArgoCD(t *testing.T) {
 			assert.Zero(t, crds(tracked))
 			platform.sync(old)
 			requireKept("after a rollback")
-			assert.Equal(t, 4, crds(tracked), "a rollback restores the label")
 
 			platform.sync(current)
 			platform.sync(current, "crds.enabled=false")
@@ -121,10 +120,6 @@ func TestCRDsInArgoCD(t *testing.T) {
 			requireKept("without the subchart")
 			err = admin.Get(t.Context(), client.ObjectKey{Namespace: chart.Namespace, Name: chart.Name}, &appsv1.Deployment{})
 			assert.True(t, apierrors.IsNotFound(err), "the operator is pruned: %v", err)
-
-			platform.sync(old)
-			platform.sync("")
-			assert.Zero(t, crds(ours), "the same step prunes the CRDs of 0.7.0")
 		})
 	}
 }

@@ -75,9 +75,3 @@ func (p *platform) requireProfilesPerPod(endpoint string) {
 	p.awaitReplicas(cpuWorkload, 6)
 	p.cpuDemand(6, 6)
 }
-
-func (p *platform) requireScalingByTotal() {
-	p.Helper()
-	p.cpuDemand(9, 6)
-	p.awaitReplicas(cpuWorkload, 9)
-}

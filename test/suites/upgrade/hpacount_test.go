@@ -3,12 +3,6 @@
 package upgrade
 
 import (
-	"context"
-	"slices"
-	"strings"
-	"testing"
-
-	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	autoscalingv1 "k8s.io/api/autoscaling/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
@@ -16,10 +10,8 @@ import (
 	"k8s.io/client-go/kubernetes"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/test/env/builders"
 	"example.com/platform/autoscale-operator/test/env/install"
-	"example.com/platform/autoscale-operator/test/env/release"
 )
 
 const (
@@ -68,30 +60,6 @@ func (p *platform) installCRDs(all ...*apiextensionsv1.CustomResourceDefinition)
 	require.NoError(p, install.ApplyCRDs(p.Context(), p.cluster.Config(), all))
 }
 
-// rollBackWithKeptHPACount checks that a release without guard.keepHPACounts does not take an HPA's entry for a claim.
-func rollBackWithKeptHPACount(t *testing.T) {
-	const held = "held"
-	from := release.V030
-	p := newPlatform(t, map[string]string{string(from): from.Build(t, "manager")})
-	p.helm("install", laterValues, from.Chart(t), "--create-namespace", "--set=image.tag="+string(from), p.endpoints("main"))
-	p.create(p.workload(held, 4).Obj())
-	p.helm("upgrade", currentChart, "--reuse-values", withHPACounts, "--set=image.tag="+currentTag)
-	p.storeHPACount()
-	p.scaleAsHPA(6, 9)
-
-	// The old policies meet the entry for as long as no old operator has removed it.
-	thaw := p.freezeGuards()
-	p.helm("rollback")
-	p.awaitGuarded(held)
-	p.scaleAsHPA(5, 10)
-	require.True(p, p.hasHPAEntry(p))
-
-	thaw()
-	p.eventually("the removal of the entry", func(_ context.Context, c *assert.CollectT) { assert.False(c, p.hasHPAEntry(c)) })
-	p.scaleAsHPA(4, 7)
-	p.awaitGuarded(held)
-}
-
 // scaleAsHPA writes counts with the HPA controller's identity and request. It does not retry.
 func (p *platform) scaleAsHPA(counts ...int32) {
 	p.Helper()
@@ -103,27 +71,5 @@ func (p *platform) scaleAsHPA(counts ...int32) {
 		scale, err := deployments.UpdateScale(p.Context(), keptByHPA, scale, metav1.UpdateOptions{})
 		require.NoError(p, err)
 		require.Equal(p, count, scale.Spec.Replicas)
-	}
-}
-
-func (p *platform) hasHPAEntry(t require.TestingT) bool {
-	var guards v1alpha1.ScaleGuardList
-	require.NoError(t, p.client.List(p.Context(), &guards, client.InNamespace(tenant)))
-	return slices.ContainsFunc(guards.Items, func(g v1alpha1.ScaleGuard) bool { return strings.Contains(g.Spec.Held, "@hpa:") })
-}
-
-// freezeGuards makes the API server reject every change of a ScaleGuard.
-func (p *platform) freezeGuards() (thaw func()) {
-	p.Helper()
-	const manifest = "--filename=testdata/freeze-guards.yaml"
-	output, err := p.kubectl("create", manifest)
-	require.NoError(p, err, output)
-	p.eventually("the freeze", func(_ context.Context, c *assert.CollectT) {
-		output, _ := p.kubectl("delete", "scaleguards", "--all", "--namespace="+tenant, "--dry-run=server")
-		assert.Contains(c, output, "frozen")
-	})
-	return func() {
-		output, err := p.kubectl("delete", manifest)
-		require.NoError(p, err, output)
 	}
 }

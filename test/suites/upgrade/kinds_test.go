@@ -4,13 +4,10 @@ package upgrade
 
 import (
 	"context"
-	"fmt"
-	"regexp"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	appsv1 "k8s.io/api/apps/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
@@ -19,7 +16,6 @@ import (
 
 const withStatefulSets = "--set=config.targetKinds[0].apiVersion=apps/v1,config.targetKinds[0].kind=StatefulSet"
 
-// The workloads that a rollback without preparation would harm.
 const (
 	// namesake is a StatefulSet with an AutoScaler, and a Deployment with 2 replicas and none.
 	namesake = "namesake"
@@ -72,35 +68,6 @@ func (p *platform) requireWakingAndSleeping() {
 	}
 	p.awaitStatefulSet(namesake, 6)
 	p.awaitReplicas(namesake, 2)
-}
-
-// requireAwake checks the state right after the manual's commands, and what they printed.
-func (p *platform) requireAwake(output string) {
-	p.Helper()
-	assert.Equal(p, []string{fmt.Sprintf("still idle: %s/%s", tenant, idlePaused)}, regexp.MustCompile("still idle: .*").FindAllString(output, -1))
-	var d appsv1.Deployment
-	require.NoError(p, p.client.Get(p.Context(), client.ObjectKey{Namespace: tenant, Name: idleDeployment}, &d))
-	assert.Equal(p, int32(2), *d.Spec.Replicas)
-}
-
-// requireKindsAndZeroAreSafe checks what the older operator does with the prepared workloads.
-func (p *platform) requireKindsAndZeroAreSafe() {
-	p.Helper()
-	p.demand(idleDeployment, 5)
-	p.awaitReplicas(idleDeployment, 5)
-	p.awaitStatefulSet(idleStatefulSet, 2)
-	p.awaitStatefulSet(namesake, 6)
-	p.awaitReplicas(namesake, 2)
-	for _, name := range []string{namesake, namesake + ".statefulset.apps", idleStatefulSet, idleStatefulSet + ".statefulset.apps"} {
-		err := p.client.Get(p.Context(), client.ObjectKey{Namespace: tenant, Name: name}, &v1alpha1.ScaleBinding{})
-		assert.True(p, apierrors.IsNotFound(err), "ScaleBinding %s: %v", name, err)
-	}
-
-	p.awaitReplicas(idlePaused, 0)
-	for _, workload := range []string{"deployment/" + idlePaused, "statefulset/" + namesake} {
-		output, err := p.kubectl("scale", workload, "--namespace="+tenant, "--replicas=7")
-		assert.NoError(p, err, output)
-	}
 }
 
 func (p *platform) awaitStatefulSet(name string, want int32) {

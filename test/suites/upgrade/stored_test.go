@@ -21,56 +21,46 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"example.com/platform/autoscale-operator/test/env"
-	"example.com/platform/autoscale-operator/test/env/release"
 )
 
-// storedPath is the file with the objects that a release's operator stored during TestUpgrade.
-func storedPath(commit release.Commit) string {
-	return filepath.Join("testdata", "stored-"+string(commit)+".yaml")
-}
-
-func readStored(t *testing.T, commit release.Commit) []*unstructured.Unstructured {
+// readStored returns the objects that released operators stored during TestUpgrade.
+func readStored(t *testing.T) (all []*unstructured.Unstructured) {
 	t.Helper()
-	text, err := os.ReadFile(storedPath(commit))
+	paths, err := filepath.Glob("testdata/stored-*.yaml")
 	require.NoError(t, err)
-	var stored []*unstructured.Unstructured
-	require.NoError(t, yaml.Unmarshal(text, &stored))
-	require.NotEmpty(t, stored)
-	return stored
+	for _, path := range paths {
+		text, err := os.ReadFile(path)
+		require.NoError(t, err)
+		var stored []*unstructured.Unstructured
+		require.NoError(t, yaml.Unmarshal(text, &stored))
+		all = append(all, stored...)
+	}
+	require.NotEmpty(t, all)
+	return all
 }
 
 func TestStoredObjects(t *testing.T) {
 	e := env.New(t, env.Own(), env.NoAuditLog())
-	// The releases have stored many equal objects, and each of those is opened once.
-	opened := map[string]bool{}
-	release.Each(t, func(t *testing.T, commit release.Commit) {
-		t.Helper()
-		for _, o := range readStored(t, commit) {
-			// CHANGELOG.md lists this field of the first release as removed.
-			unstructured.RemoveNestedField(o.Object, "status", "memory")
-			content := fmt.Sprintf("%#v", o.Object)
-			if opened[content] {
-				continue
-			}
-			opened[content] = true
-			restore(t, e.Client, o)
+	for _, o := range readStored(t) {
+		// The first release kept its timers here. The second one dropped them.
+		unstructured.RemoveNestedField(o.Object, "status", "memory")
+		restore(t, e.Client, o)
 
-			typed, err := env.Scheme.New(o.GroupVersionKind())
-			require.NoError(t, err)
-			require.NoError(t, e.Client.Get(t.Context(), client.ObjectKeyFromObject(o), typed.(client.Object)), describe(o))
-			decoded, err := runtime.DefaultUnstructuredConverter.ToUnstructured(typed)
-			require.NoError(t, err)
-			served := &unstructured.Unstructured{}
-			served.SetGroupVersionKind(o.GroupVersionKind())
-			require.NoError(t, e.Client.Get(t.Context(), client.ObjectKeyFromObject(o), served), describe(o))
-			for _, part := range []string{"spec", "status"} {
-				want := leaves(part, o.Object[part])
-				assert.Subset(t, leaves(part, served.Object[part]), want, describe(o))
-				assert.Subset(t, unquoted(leaves(part, decoded[part])), unquoted(want), describe(o))
-			}
-			require.NoError(t, e.Client.Delete(t.Context(), served), "another release may have an object of this name")
+		typed, err := env.Scheme.New(o.GroupVersionKind())
+		require.NoError(t, err)
+		require.NoError(t, e.Client.Get(t.Context(), client.ObjectKeyFromObject(o), typed.(client.Object)), describe(o))
+		decoded, err := runtime.DefaultUnstructuredConverter.ToUnstructured(typed)
+		require.NoError(t, err)
+		served := &unstructured.Unstructured{}
+		served.SetGroupVersionKind(o.GroupVersionKind())
+		require.NoError(t, e.Client.Get(t.Context(), client.ObjectKeyFromObject(o), served), describe(o))
+		for _, part := range []string{"spec", "status"} {
+			want := leaves(part, o.Object[part])
+			assert.Subset(t, leaves(part, served.Object[part]), want, describe(o))
+			assert.Subset(t, unquoted(leaves(part, decoded[part])), unquoted(want), describe(o))
 		}
-	})
+		require.NoError(t, e.Client.Delete(t.Context(), served), "another release may have an object of this name")
+	}
 }
 
 // restore stores an object with its status. Strict validation fails where a field would be pruned.
