@@ -44,11 +44,8 @@ func TestReleaseNotes(t *testing.T) {
 		}
 	})
 
-	t.Run("have the upgrade steps, and link to those of another version in the changelog", func(t *testing.T) {
-		notes := notesOf(t, "0.6.2")
-
-		assert.Equal(t, 1, strings.Count(notes, "### Before you upgrade\n"))
-		assert.Contains(t, notes, "]("+sources+"/CHANGELOG.md#charts-with-cron-triggers)")
+	t.Run("have only their own upgrade steps", func(t *testing.T) {
+		assert.Equal(t, 1, strings.Count(notesOf(t, "0.8.0"), "### Before you upgrade\n"))
 	})
 
 	t.Run("of a release candidate are those of its version", func(t *testing.T) {
