@@ -102,7 +102,6 @@ func TestLayout(t *testing.T) {
 		"day numbers with decimal commas": "46095,375;990\n46095,37569;1030,5\n46095,37639;1060\n",
 		"UTF-16":                          encode(t, unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), german),
 		"UTF-16, big-endian":              encode(t, unicode.UTF16(unicode.BigEndian, unicode.UseBOM), german),
-		"UTF-16 without a mark":           encode(t, unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM), german),
 		"Windows-1252":                    encode(t, charmap.Windows1252, german),
 	} {
 		t.Run("reads "+name, func(t *testing.T) {

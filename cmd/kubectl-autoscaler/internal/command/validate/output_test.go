@@ -148,7 +148,7 @@ func TestATerminalIsNotMovedByTheNameOfAFile(t *testing.T) {
 	t.Setenv("KUBECONFIG", filepath.Join(t.TempDir(), "none"))
 	t.Chdir(t.TempDir())
 	const name = "a\x1b[2J\n::error::b.yaml"
-	require.NoError(t, os.WriteFile(name, []byte(autoscaler("web", "web")+"  more\u202e: \"\x9b\"\n"), 0o600))
+	require.NoError(t, os.WriteFile(name, []byte(autoscaler("web", "web")+"  more\u202e: \"\u009b\"\n"), 0o600))
 
 	_, out, errs := run(t, "", "-f", ".")
 	assert.Contains(t, out, `a\x1b[2J\n::error::b.yaml:1:1: error: `)

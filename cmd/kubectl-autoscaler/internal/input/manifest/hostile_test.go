@@ -45,7 +45,6 @@ func TestHostileInputEndsInAnErrorWithItsPlace(t *testing.T) {
 		"an anchor in itself":        {head + "a: &a [*a]\n", "stdin:1:1", `the anchor "a" contains itself`},
 		"an alias of nothing":        {head + "a: *a\n", "stdin:1:1", `unknown anchor 'a'`},
 		"bytes that are no text":     {"\x00\x01\x02\x7fELF", "stdin:1:1", "invalid YAML"},
-		"half a letter":              {head + "data: \xc3\x28\n", "stdin:1:1", "invalid YAML"},
 		"a tab":                      {head + "metadata:\n\tname: a\n", "stdin:4:1", "line 4 is indented by a tab"},
 		"a template":                 {"---\n" + head + "metadata:\n  name: {{ .Values.name }}\n", "stdin:5:10", "render templates first"},
 		"a separator that is more":   {head + "--- !tag\na: 1\n", "stdin:4:1", "may contain only a comment"},

@@ -46,6 +46,7 @@ func TestDocumentsAreSeparatedAsKubectlDoes(t *testing.T) {
 		"separators without anything":      {"---\n---\n" + object("a") + "---\n---\n", []string{"Thing/a"}},
 		"no line's end at the end":         {strings.TrimSuffix(object("a")+"---\n"+object("b"), "\n"), []string{"Thing/a", "Thing/b"}},
 		"lines that end with CR and LF":    {strings.ReplaceAll(object("a")+"---\n"+object("b"), "\n", "\r\n"), []string{"Thing/a", "Thing/b"}},
+		"a comment in Windows-1252":        {"# Gr\xf6\xdfe\n" + object("a"), []string{"Thing/a"}},
 		"a byte order mark":                {"\xef\xbb\xbf" + object("a"), []string{"Thing/a"}},
 		"UTF-16":                           {"\xff\xfe" + strings.Join(strings.Split(object("a"), ""), "\x00") + "\x00", []string{"Thing/a"}},
 		"JSON":                             {`{"apiVersion":"v1","kind":"Thing","metadata":{"name":"a"}}`, []string{"Thing/a"}},

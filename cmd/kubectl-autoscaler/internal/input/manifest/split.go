@@ -8,7 +8,8 @@ import (
 	"io"
 	"strings"
 
-	"example.com/platform/autoscale-operator/internal/textfile"
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
 // splitter splits a stream into documents at lines that start with ---.
@@ -30,28 +31,10 @@ type chunk struct {
 	problem string
 }
 
+// newSplitter decodes the text as kubectl does, which replaces bytes that are not UTF-8.
 func newSplitter(in io.Reader) *splitter {
-	return &splitter{in: bufio.NewReaderSize(lineFeeds{bufio.NewReader(textfile.NewReader(in))}, 64<<10)}
-}
-
-// lineFeeds replaces each carriage return that ends a line by itself with a line feed. The two mean the same in YAML.
-type lineFeeds struct{ in *bufio.Reader }
-
-func (r lineFeeds) Read(p []byte) (int, error) {
-	n, err := r.in.Read(p)
-	for i, b := range p[:n] {
-		if b != '\r' {
-			continue
-		}
-		next := p[i+1 : n]
-		if len(next) == 0 && err == nil {
-			next, err = r.in.Peek(1)
-		}
-		if !bytes.HasPrefix(next, []byte("\n")) {
-			p[i] = '\n'
-		}
-	}
-	return n, err
+	text := transform.NewReader(in, unicode.BOMOverride(unicode.UTF8.NewDecoder()))
+	return &splitter{in: bufio.NewReaderSize(text, 64<<10)}
 }
 
 var documentTooLarge = fmt.Sprintf("the document is larger than %d MiB, the API server's limit", MaxDocument>>20)
