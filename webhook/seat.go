@@ -3,10 +3,11 @@ package webhook
 import (
 	"context"
 	"fmt"
+	"runtime/debug"
 	"time"
 
+	"github.com/go-logr/logr"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 )
 
@@ -24,7 +25,7 @@ type phase int
 const (
 	// mayBeRejected means that the request can be rejected with a 429, and then sent again.
 	mayBeRejected phase = iota
-	// mustBeKept means that a 429 would do harm, so the request runs on.
+	// mustBeKept means that the request has reached its claim, and a 429 would make its retry claim again.
 	mustBeKept
 	// collectsWarnings means that the request has passed every check, and can be admitted without its lookups.
 	collectsWarnings
@@ -36,6 +37,8 @@ type seat struct {
 	user    string
 	taken   time.Time
 	cancel  context.CancelCauseFunc
+	// logger is not muted when the request is shed, unlike that of its context.
+	logger logr.Logger
 
 	// The breaker's mutex guards these.
 	phase  phase
@@ -75,7 +78,7 @@ func await[R result | admission.Warnings](ctx context.Context, s *seat, step fun
 		// The webhook's server recovers only from a panic in its own goroutine.
 		defer func() {
 			if cause := recover(); cause != nil {
-				log.FromContext(ctx).Error(nil, "the validation of an AutoScaler panicked", "cause", cause)
+				s.logger.Error(nil, "the validation of an AutoScaler panicked", "cause", cause, "stack", string(debug.Stack()))
 				err = apierrors.NewInternalError(fmt.Errorf("panic: %v", cause))
 			}
 		}()
