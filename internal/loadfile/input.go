@@ -7,10 +7,10 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"regexp"
 	"strings"
 	"unicode/utf8"
 
-	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/unicode/norm"
 
 	"example.com/platform/autoscale-operator/internal/textfile"
@@ -92,7 +92,7 @@ func (in *input) open() (*bufio.Reader, *lineReader) {
 func (in *input) firstLines() ([]string, error) {
 	text, limit := in.open()
 	start, _ := text.Peek(512) // the first read returns any error again
-	if err := checkIsText(start); err != nil {
+	if err := in.checkIsText(start); err != nil {
 		return nil, err
 	}
 	var lines []string
@@ -110,11 +110,14 @@ func (in *input) firstLines() ([]string, error) {
 	return lines, nil
 }
 
-func checkIsText(start []byte) error {
+// checkIsText gets the start of the decoded text.
+func (in *input) checkIsText(start []byte) error {
+	magic := make([]byte, 4)
+	_, _ = in.content.ReadAt(magic, 0) // a shorter file has no magic number
 	switch {
-	case bytes.HasPrefix(start, []byte("PK\x03\x04")), bytes.HasPrefix(start, []byte("\xd0\xcf\x11\xe0")):
+	case bytes.HasPrefix(magic, []byte("PK\x03\x04")), bytes.HasPrefix(magic, []byte("\xd0\xcf\x11\xe0")):
 		return errors.New("is a workbook or a ZIP archive; save the sheet as CSV")
-	case bytes.HasPrefix(start, []byte("\x1f\x8b")):
+	case bytes.HasPrefix(magic, []byte("\x1f\x8b")):
 		return errors.New("is compressed; unpack it with gunzip")
 	case bytes.IndexByte(start, 0) >= 0:
 		return errors.New("is not text; CSV, or the JSON of a range query, is expected")
@@ -154,16 +157,17 @@ func (l *lineReader) Read(p []byte) (int, error) {
 	return kept, err
 }
 
-// cleanCell trims a cell and converts it to UTF-8. NFKC turns no-break spaces and full-width digits into ASCII.
+// cleanCell trims a cell. NFKC turns no-break spaces and full-width digits into ASCII.
 func cleanCell(cell string) string {
 	if !isASCII(cell) {
-		if !utf8.ValidString(cell) {
-			cell, _ = charmap.Windows1252.NewDecoder().String(cell) // every byte has a character
-		}
+		cell = unreadableSeparator.ReplaceAllString(cell, "$1 $2")
 		cell = norm.NFKC.String(invisible.Replace(cell))
 	}
 	return strings.TrimSpace(cell)
 }
+
+// unreadableSeparator is a thousands separator that a spreadsheet did not save as UTF-8.
+var unreadableSeparator = regexp.MustCompile(`(\d)\x{FFFD}(\d\d)`)
 
 // invisible removes byte order marks of joined files and the direction marks that Windows puts into dates. It also
 // replaces the typographic minus sign and apostrophe.

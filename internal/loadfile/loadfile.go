@@ -137,13 +137,17 @@ type PositionError struct {
 
 func (e *PositionError) Error() string {
 	name := escape(e.Name)
+	cause := e.Err.Error()
+	if strings.Contains(cause, "\ufffd") {
+		cause += ". Each \ufffd is a character in another encoding, so first save the file as CSV UTF-8"
+	}
 	switch {
 	case e.Line == 0:
-		return fmt.Sprintf("%s: %v", name, e.Err)
+		return fmt.Sprintf("%s: %s", name, cause)
 	case e.Column == 0:
-		return fmt.Sprintf("%s:%d: %v", name, e.Line, e.Err)
+		return fmt.Sprintf("%s:%d: %s", name, e.Line, cause)
 	}
-	return fmt.Sprintf("%s:%d:%d: %v", name, e.Line, e.Column, e.Err)
+	return fmt.Sprintf("%s:%d:%d: %s", name, e.Line, e.Column, cause)
 }
 
 // Unwrap returns the error without its position.

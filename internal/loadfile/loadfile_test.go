@@ -286,6 +286,11 @@ func TestErrors(t *testing.T) {
 		"no values":                  {"time,value\n0,\n15,\n", "", "has times but no values"},
 		"nothing":                    {"\ufeff", "", "is empty"},
 		"a workbook":                 {"PK\x03\x04\x14\x00", "", "save the sheet as CSV"},
+		"an old workbook":            {"\xd0\xcf\x11\xe0\xa1\xb1", "", "save the sheet as CSV"},
+		"a compressed file":          {"\x1f\x8b\x08\x00", "", "gunzip"},
+		"a unit in Windows-1252":     {"time,value\n0,250 \xb5s\n60,300 \xb5s\n", "", "CSV UTF-8"},
+		"a month in Windows-1252":    {"Zeit;Wert\n14. M\xe4rz 2026 09:00;5\n14. M\xe4rz 2026 09:01;6\n", "", "CSV UTF-8"},
+		"such a month at the end":    {"Zeit;Wert\n28. Februar 2026 23:58;4\n28. Februar 2026 23:59;5\n1. M\xe4rz 2026 00:00;6\n", "", "CSV UTF-8"},
 		"too many columns":           {"10" + strings.Repeat(",1", 1000), "", "has 1001 columns"},
 		"a quote that never closes":  {"0,1,a\n15,2,\"b\n30,3,c\n", "", "extraneous or missing"},
 	} {

@@ -1,4 +1,4 @@
-// Package textfile decodes the encodings in which Windows tools save text.
+// Package textfile decodes text as kubectl does.
 package textfile
 
 import (
@@ -8,7 +8,7 @@ import (
 	"golang.org/x/text/transform"
 )
 
-// NewReader drops a byte order mark, and converts the UTF-16 that one announces to UTF-8. It passes any other bytes through.
+// NewReader reads UTF-8, or the UTF-16 that a byte order mark announces. Any other byte becomes U+FFFD.
 func NewReader(r io.Reader) io.Reader {
-	return transform.NewReader(r, unicode.BOMOverride(transform.Nop))
+	return transform.NewReader(r, unicode.BOMOverride(unicode.UTF8.NewDecoder()))
 }

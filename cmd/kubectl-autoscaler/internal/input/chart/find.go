@@ -111,7 +111,7 @@ var (
 	valuesPattern    = regexp.MustCompile(`^(values|(env|envs|environments|overrides)/)`)
 	ownValuesPattern = regexp.MustCompile(`(?i)^(ci/)?[^/]*values[^/]*$`)
 	notValuesPattern = regexp.MustCompile(`^(\.|(charts|crds|files|tests?|unittests|examples?|docs)/)|schema\.`)
-	keyPattern       = regexp.MustCompile(`(?m)(?:^|\r)["']?(\w[\w.-]*)["']? *:`)
+	keyPattern       = regexp.MustCompile(`(?m)^["']?(\w[\w.-]*)["']? *:`)
 )
 
 // configuredBy returns the chart that a file has values for, or nil. Within a chart, either the name or the keys must

@@ -11,7 +11,8 @@ import (
 	"slices"
 	"strings"
 
-	"example.com/platform/autoscale-operator/internal/textfile"
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
 // A repository has many YAML and JSON files that are not manifests. This file tells them from broken manifests.
@@ -91,7 +92,8 @@ func ReadNamedFile(path string) ([]byte, error) {
 		return nil, err
 	}
 	defer file.Close()
-	text, err := io.ReadAll(io.LimitReader(textfile.NewReader(file), maxFile+1))
+	// Without a byte order mark nothing is replaced, because charts and kustomizations have binary files too.
+	text, err := io.ReadAll(io.LimitReader(transform.NewReader(file, unicode.BOMOverride(transform.Nop)), maxFile+1))
 	if len(text) > maxFile {
 		return text[:MaxDocument], errFileTooLarge
 	}

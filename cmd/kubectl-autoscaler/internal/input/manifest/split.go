@@ -8,8 +8,7 @@ import (
 	"io"
 	"strings"
 
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
+	"example.com/platform/autoscale-operator/internal/textfile"
 )
 
 // splitter splits a stream into documents at lines that start with ---.
@@ -31,10 +30,8 @@ type chunk struct {
 	problem string
 }
 
-// newSplitter decodes the text as kubectl does, which replaces bytes that are not UTF-8.
 func newSplitter(in io.Reader) *splitter {
-	text := transform.NewReader(in, unicode.BOMOverride(unicode.UTF8.NewDecoder()))
-	return &splitter{in: bufio.NewReaderSize(text, 64<<10)}
+	return &splitter{in: bufio.NewReaderSize(textfile.NewReader(in), 64<<10)}
 }
 
 var documentTooLarge = fmt.Sprintf("the document is larger than %d MiB, the API server's limit", MaxDocument>>20)
