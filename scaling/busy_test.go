@@ -121,6 +121,24 @@ func TestSpareBusyPods(t *testing.T) {
 			assert.EqualValues(t, 1, l.current, "the wait ends")
 		}
 	})
+	t.Run("takes no pod for idle by an outdated sample", func(t *testing.T) {
+		l := newLoop(withJobs(perReplica100(scaling.Behavior{})), 3)
+		var jobs scaling.Sample
+		l.pods, jobs = pool(marks, "1 0 0")
+		jobs.Outdated = true
+		d := l.at(0, valid(100), jobs)
+		assert.EqualValues(t, 3, d.Replicas)
+		assert.EqualValues(t, 2, d.Busy.Unmeasured, "it still shows the busy pod")
+		assert.Equal(t, []string{"a", "c"}, l.work(poll, 1, "0 1 0").Busy.ToMark, "the next sample ends the wait")
+	})
+	t.Run("keeps the last pod from 0 by an outdated sample", func(t *testing.T) {
+		l := zeroLoop(withJobs(queueWorker(scaling.Behavior{})), 1)
+		require.EqualValues(t, 1, l.workUntil(cooldown, 0, "0").Replicas)
+		_, jobs := pool(marks, "0")
+		jobs.Outdated = true
+		assert.Equal(t, scaling.RuleWaitingForBusyPods, l.at(cooldown+poll, valid(0), jobs).Rule)
+		assert.Zero(t, l.work(cooldown+2*poll, 0, "0").Replicas)
+	})
 	t.Run("waits while the pods are unknown", func(t *testing.T) {
 		l := newLoop(withJobs(perReplica100(scaling.Behavior{})), 3)
 		l.pods = &scaling.PodSet{Unknown: true}

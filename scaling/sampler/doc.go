@@ -9,5 +9,5 @@
 //	metric.go   which of a query's samples counts
 //	slots.go    how many requests run at once, and whose is next; retryafter.go when to pause
 //
-// A failure changes nothing while the last valid sample is younger than the query's maximum age.
+// After a failure, the last valid sample counts as an outdated one until it reaches the query's maximum age.
 package sampler

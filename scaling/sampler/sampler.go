@@ -169,10 +169,12 @@ func (s *Sampler[Query, Request, Response]) Subscribe(id Subscriber, interval ti
 		if plan.Background != nil {
 			when = s.spread(now, plan.Background.Interval, plan.Background.FirstWithin)
 		}
+		dueWithin := when.interval + 3*plan.Timeout
 		next[i] = &metric[Query, Request, Response]{
 			query: queries[i], id: id, part: plan.Part, interval: when.interval, poll: s.pollFor(&plan, when),
 			// A sample counts for at least as long as the next response may take.
-			usableFor: max(plan.MaxAge, when.interval+3*plan.Timeout),
+			usableFor: max(plan.MaxAge, dueWithin),
+			dueWithin: dueWithin,
 			latest:    scaling.Sample{At: now},
 		}
 		next[i].poll.add(next[i], when.first)
