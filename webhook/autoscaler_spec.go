@@ -99,7 +99,7 @@ func (v *AutoScalerValidator) evaluateRules(ctx context.Context, old, a *v1alpha
 	}
 	errs, warnings := v.Rules.Check(ctx, in)
 	r.errs = append(r.errs, errs...)
-	r.warnings = append(r.warnings, warnings...)
+	r.warnings = append(r.warnings, formatEach(warnPlatformRule, warnings)...)
 	return nil
 }
 

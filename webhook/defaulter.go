@@ -47,7 +47,8 @@ func (d *AutoScalerDefaulter) Handle(_ context.Context, req admission.Request) a
 	if err != nil {
 		return admission.Errored(http.StatusInternalServerError, err)
 	}
-	return admission.PatchResponseFromRaw(before, after).WithWarnings(v1alpha1.NumberHints(object.specJSON)...)
+	warnings := formatEach(warnInvalidNumber, v1alpha1.NumberHints(object.specJSON))
+	return admission.PatchResponseFromRaw(before, after).WithWarnings(warnings...)
 }
 
 // platformDefaults returns the fields that are stored in an AutoScaler that sets none of them.

@@ -19,10 +19,10 @@ import (
 
 // Warnings about MetricProfiles.
 const (
-	warnUsersLost       = "spec: %d AutoScaler(s) can no longer use this profile and are not scaled down: %s"
-	warnUnknownEndpoint = "spec.endpoint: the operator for %s has no endpoint %q; AutoScalers there are not scaled by this profile"
-	warnBudget          = "spec.budget: is deprecated and has no effect; limit the load with the endpoint's maxConcurrentQueries in the operator's configuration"
-	warnEmptyZero       = "spec.onEmpty: with Zero, a service whose series are lost is scaled down as if it were idle; set freshness to prevent that"
+	warnUsersLost       = "spec: %d AutoScaler(s) can no longer use this profile and are not scaled down: %s [profile-users-lost]"
+	warnUnknownEndpoint = "spec.endpoint: the operator for %s has no endpoint %q; AutoScalers there are not scaled by this profile [unknown-endpoint]"
+	warnBudget          = "spec.budget: is deprecated and has no effect; limit the load with the endpoint's maxConcurrentQueries in the operator's configuration [deprecated-budget]"
+	warnEmptyZero       = "spec.onEmpty: with Zero, a service whose series are lost is scaled down as if it were idle; set freshness to prevent that [zero-without-freshness]"
 )
 
 // maxListedUsers is how many AutoScalers a warning names.

@@ -99,17 +99,17 @@ func TestWhoLosesAProfileThatIsNarrowedIsNamedBeforeIt(t *testing.T) {
 	}{
 		"a namespace is taken out": {
 			func(s *v1alpha1.MetricProfileSpec) { s.AllowedNamespaces = s.AllowedNamespaces[1:] },
-			[]string{"spec: 3 AutoScaler(s) can no longer use this profile and are not scaled down: shop/c, shop/d, shop/e"},
+			[]string{"spec: 3 AutoScaler(s) can no longer use this profile and are not scaled down: shop/c, shop/d, shop/e [profile-users-lost]"},
 		},
 		"all are": {
 			func(s *v1alpha1.MetricProfileSpec) { s.AllowedNamespaces = []v1alpha1.NamespaceName{"new"} },
-			[]string{"spec: 5 AutoScaler(s) can no longer use this profile and are not scaled down: billing/a, billing/b, shop/c and 2 more"},
+			[]string{"spec: 5 AutoScaler(s) can no longer use this profile and are not scaled down: billing/a, billing/b, shop/c and 2 more [profile-users-lost]"},
 		},
 		"a value is taken out, and a namespace": {
 			func(s *v1alpha1.MetricProfileSpec) {
 				s.AllowedNamespaces, s.Parameters[0].Values = s.AllowedNamespaces[:1], s.Parameters[0].Values[:1]
 			},
-			[]string{"spec: 3 AutoScaler(s) can no longer use this profile and are not scaled down: billing/a, billing/b, shop/c"},
+			[]string{"spec: 3 AutoScaler(s) can no longer use this profile and are not scaled down: billing/a, billing/b, shop/c [profile-users-lost]"},
 		},
 		"a namespace is added": {func(s *v1alpha1.MetricProfileSpec) { s.AllowedNamespaces = append(s.AllowedNamespaces, "third") }, nil},
 		"something else":       {func(s *v1alpha1.MetricProfileSpec) { s.TimeoutSeconds++ }, nil},

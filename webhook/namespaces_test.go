@@ -45,7 +45,7 @@ func TestAProfileOfAnotherOperatorsEndpointIsAdmittedWithAWarning(t *testing.T) 
 	warnings, err := v.ValidateCreate(t.Context(), p)
 	require.NoError(t, err)
 	require.Len(t, warnings, 1)
-	assert.Equal(t, `spec.endpoint: the operator for shop has no endpoint "theirs"; AutoScalers there are not scaled by this profile`, warnings[0])
+	assert.Equal(t, `spec.endpoint: the operator for shop has no endpoint "theirs"; AutoScalers there are not scaled by this profile [unknown-endpoint]`, warnings[0])
 	p.Spec.Endpoint = "main"
 	warnings, err = v.ValidateCreate(t.Context(), p)
 	assert.NoError(t, err)

@@ -14,10 +14,26 @@ import (
 
 // Warnings about an AutoScaler and the objects that it names.
 const (
-	warnWaits        = "spec.claimPolicy: %s; this AutoScaler waits, and takes over when that is deleted"
-	warnDryRun       = "spec.dryRun: %s; this AutoScaler only recommends"
-	warnStopsScaling = "spec.dryRun: this AutoScaler stops scaling %s; to keep it scaling, remove dryRun from the manifest"
+	warnWaits        = "spec.claimPolicy: %s; this AutoScaler waits, and takes over when that is deleted [waits-for-owner]"
+	warnWaitsBecause = "spec.claimPolicy: this AutoScaler waits, because %s [waits-for-owner]"
+	warnDryRun       = "spec.dryRun: %s; this AutoScaler only recommends [dry-run]"
+	warnStopsScaling = "spec.dryRun: this AutoScaler stops scaling %s; to keep it scaling, remove dryRun from the manifest [stops-scaling]"
 )
+
+// Warnings whose text comes from another package.
+const (
+	warnPlatformRule  = "%s [platform-rule]"
+	warnInvalidNumber = "%s [invalid-number]"
+)
+
+// formatEach returns one warning for each text.
+func formatEach(format string, texts []string) []string {
+	var warnings []string
+	for _, text := range texts {
+		warnings = append(warnings, fmt.Sprintf(format, text))
+	}
+	return warnings
+}
 
 // warnings about an AutoScaler that is admitted. A failed lookup only means fewer warnings.
 func (v *AutoScalerValidator) warnings(ctx context.Context, a *v1alpha1.AutoScaler, r result) admission.Warnings {

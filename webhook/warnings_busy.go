@@ -11,19 +11,19 @@ import (
 // Warnings about sparing busy pods.
 const (
 	warnNoMarks = "spec.metrics: with a busyThreshold, this workload shrinks only while none of its pods is busy, or after maxBusyWaitSeconds; " +
-		"to let the other pods go first, ask the platform's administrator to set config.markPods in the chart's values"
+		"to let the other pods go first, ask the platform's administrator to set config.markPods in the chart's values [unmarked-pods]"
 	warnKindWithoutOrder = "spec.metrics: the operator cannot choose which pods a %s removes, so with a busyThreshold it shrinks only " +
-		"while none of its pods is busy, or after maxBusyWaitSeconds"
-	warnAboveMaxWhileBusy = warnAboveMax + ", but busy pods can delay that by up to %d s (maxBusyWaitSeconds); " +
-		"to do it now, run this only after the deploy, and only if running jobs may be lost: %s"
+		"while none of its pods is busy, or after maxBusyWaitSeconds [no-removal-order]"
+	warnAboveMaxWhileBusy = scaledDownToMax + ", but busy pods can delay that by up to %d s (maxBusyWaitSeconds); " +
+		"to do it now, run this only after the deploy, and only if running jobs may be lost: %s [above-maximum-while-busy]"
 	warnRunningJobsUncounted = "spec.metrics[%d]: has no target, so unless another metric counts running jobs, workers that keep up with their queue " +
-		"are removed after maxBusyWaitSeconds, busy or not; give it a target, such as the jobs that one pod runs at a time"
+		"are removed after maxBusyWaitSeconds, busy or not; give it a target, such as the jobs that one pod runs at a time [uncounted-jobs]"
 
-	warnBusyInPercent    = "spec.metrics[%d].busyThreshold: is %g%% of the request, so almost every pod counts as busy; write a percentage, such as 20"
-	warnBusyInCores      = "spec.metrics[%d].busyThreshold: is %g cores, so hardly any pod counts as busy; without a Utilization target, write an amount such as 200m"
-	warnBusyInBytes      = "spec.metrics[%d].busyThreshold: is %g bytes, so every pod counts as busy; without a Utilization target, write an amount such as 200Mi"
-	warnBusyAboveRequest = "spec.metrics[%d].busyThreshold: %s is read as a percentage of the request, so no pod counts as busy; write a percentage, such as 20"
-	warnBusyAtAnyCPU     = "spec.metrics[%d].busyThreshold: is 0, but pods without work use some CPU too and would count as busy; write an amount above their usage, such as 200m"
+	warnBusyInPercent    = "spec.metrics[%d].busyThreshold: is %g%% of the request, so almost every pod counts as busy; write a percentage, such as 20 [busy-threshold-unit]"
+	warnBusyInCores      = "spec.metrics[%d].busyThreshold: is %g cores, so hardly any pod counts as busy; without a Utilization target, write an amount such as 200m [busy-threshold-unit]"
+	warnBusyInBytes      = "spec.metrics[%d].busyThreshold: is %g bytes, so every pod counts as busy; without a Utilization target, write an amount such as 200Mi [busy-threshold-unit]"
+	warnBusyAboveRequest = "spec.metrics[%d].busyThreshold: %s is read as a percentage of the request, so no pod counts as busy; write a percentage, such as 20 [busy-threshold-unit]"
+	warnBusyAtAnyCPU     = "spec.metrics[%d].busyThreshold: is 0, but pods without work use some CPU too and would count as busy; write an amount above their usage, such as 200m [busy-at-any-cpu]"
 )
 
 // Thresholds and targets beyond these bounds were probably meant in another unit.

@@ -94,8 +94,11 @@ func TestAboveMaxWarning(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := store(t, deployment(5))
-			assert.Equal(t, []string{tc.want + command}, validator(t, c, c).targetWarnings(t.Context(), tc.autoScaler.Obj()))
-			assert.Equal(t, tc.want != withoutWait, IsAdvisory(tc.want+command))
+			warnings := validator(t, c, c).targetWarnings(t.Context(), tc.autoScaler.Obj())
+			require.Len(t, warnings, 1)
+			text, _ := CutName(warnings[0])
+			assert.Equal(t, tc.want+command, text)
+			assert.Equal(t, tc.want != withoutWait, IsAdvisory(warnings[0]))
 		})
 	}
 }

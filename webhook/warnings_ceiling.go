@@ -13,7 +13,7 @@ import (
 	"example.com/platform/autoscale-operator/scaling/spec"
 )
 
-const warnOutOfReach = "spec.metrics[%d]: scaling up needs more than %s, but a pod that is throttled at its CPU limit may show only %s; lower the target or raise the limit"
+const warnOutOfReach = "spec.metrics[%d]: scaling up needs more than %s, but a pod that is throttled at its CPU limit may show only %s; lower the target or raise the limit [unreachable-target]"
 
 // ceilingWarnings warns if saturated pods stay within the tolerance of metric i, which then never scales up. The
 // pod is nil if it is not known.

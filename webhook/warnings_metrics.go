@@ -21,10 +21,10 @@ import (
 // Warnings about metrics. Other webhooks and LimitRanges can still add containers and requests to pods, so
 // what the template lacks is no error.
 const (
-	warnProfileMissing   = "spec.metrics[%d].metricProfileRef: MetricProfile %q does not exist yet; this metric is not used until it does"
-	warnNoContainer      = "spec.metrics[%d].containerResource.container: the pod template has no container %q; unless it is injected, this metric is not used"
-	warnNoRequest        = "spec.metrics[%d]: the pod template lacks a %s request; unless a LimitRange adds it, this metric is not used"
-	warnNoForecastSource = "spec.forecast: no metric has a history; a forecast needs a MetricProfile, such as the chart's cpu"
+	warnProfileMissing   = "spec.metrics[%d].metricProfileRef: MetricProfile %q does not exist yet; this metric is not used until it does [missing-profile]"
+	warnNoContainer      = "spec.metrics[%d].containerResource.container: the pod template has no container %q; unless it is injected, this metric is not used [missing-container]"
+	warnNoRequest        = "spec.metrics[%d]: the pod template lacks a %s request; unless a LimitRange adds it, this metric is not used [missing-request]"
+	warnNoForecastSource = "spec.forecast: no metric has a history; a forecast needs a MetricProfile, such as the chart's cpu [forecast-without-history]"
 )
 
 // metricWarnings finds what will keep a metric from being used.

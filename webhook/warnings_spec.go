@@ -11,26 +11,26 @@ import (
 
 // Warnings about a spec that is valid but probably a mistake.
 const (
-	warnUntilUnpaused  = "spec.pausedUntil: has no effect unless spec.paused is set"
-	warnReasonUnpaused = "spec.pauseReason: has no effect unless spec.paused is set"
-	warnUntilPassed    = "spec.pausedUntil: this time has passed, so the pause is over"
-	warnFixed          = "spec.maxReplicas: equals minReplicas, so metrics never change the count"
-	warnFloorUnused    = "spec.fallback.floorReplicas: has no effect, because it is not above minReplicas (%d)"
+	warnUntilUnpaused  = "spec.pausedUntil: has no effect unless spec.paused is set [no-effect]"
+	warnReasonUnpaused = "spec.pauseReason: has no effect unless spec.paused is set [no-effect]"
+	warnUntilPassed    = "spec.pausedUntil: this time has passed, so the pause is over [pause-expired]"
+	warnFixed          = "spec.maxReplicas: equals minReplicas, so metrics never change the count [fixed-count]"
+	warnFloorUnused    = "spec.fallback.floorReplicas: has no effect, because it is not above minReplicas (%d) [no-effect]"
 
 	//nolint:gosec // not a credential
-	warnShortUpWindow   = "%s.scaleUpStabilizationSeconds: is shorter than the poll interval of %d s, so a single high sample scales up"
-	warnShortDownWindow = "%s.scaleDownStabilizationSeconds: is shorter than the poll interval of %d s, so a single low sample scales down"
-	warnToleranceUp     = "%s.toleranceUp: replicas are added only at %g times the load that they carry"
-	warnStepOverridden  = "%s.%s: has no effect, because %s.policies overrides it"
-	warnToleranceDown   = "%s.toleranceDown: this metric never scales down"
+	warnShortUpWindow   = "%s.scaleUpStabilizationSeconds: is shorter than the poll interval of %d s, so a single high sample scales up [short-window]"
+	warnShortDownWindow = "%s.scaleDownStabilizationSeconds: is shorter than the poll interval of %d s, so a single low sample scales down [short-window]"
+	warnToleranceUp     = "%s.toleranceUp: replicas are added only at %g times the load that they carry [wide-tolerance]"
+	warnStepOverridden  = "%s.%s: has no effect, because %s.policies overrides it [no-effect]"
+	warnToleranceDown   = "%s.toleranceDown: this metric never scales down [wide-tolerance]"
 
-	warnScheduleEnded  = "%s.start: this event is over, so the schedule has no effect; correct the date or remove the schedule"
-	warnScheduleMin    = "%s.minReplicas: has no effect, because it is not above spec.minReplicas (%d)"
-	warnScheduleMax    = "%s.maxReplicas: has no effect, because it equals spec.maxReplicas"
-	warnScheduleLow    = "%s.maxReplicas: is below spec.minReplicas, so the count stays at %d"
-	warnScheduleLifts  = "%s.minReplicas: raises spec.maxReplicas (%d) too while the schedule is active"
-	warnFrozenBelowMin = "%s.minReplicas: is not reached, because the freeze starts at the same time; use an earlier schedule for it"
-	warnFrozenAboveMax = "%s.maxReplicas: is not reached, because the freeze starts at the same time; use an earlier schedule for it"
+	warnScheduleEnded  = "%s.start: this event is over, so the schedule has no effect; correct the date or remove the schedule [schedule-ended]"
+	warnScheduleMin    = "%s.minReplicas: has no effect, because it is not above spec.minReplicas (%d) [no-effect]"
+	warnScheduleMax    = "%s.maxReplicas: has no effect, because it equals spec.maxReplicas [no-effect]"
+	warnScheduleLow    = "%s.maxReplicas: is below spec.minReplicas, so the count stays at %d [schedule-below-minimum]"
+	warnScheduleLifts  = "%s.minReplicas: raises spec.maxReplicas (%d) too while the schedule is active [schedule-raises-maximum]"
+	warnFrozenBelowMin = "%s.minReplicas: is not reached, because the freeze starts at the same time; use an earlier schedule for it [frozen-before-bound]"
+	warnFrozenAboveMax = "%s.maxReplicas: is not reached, because the freeze starts at the same time; use an earlier schedule for it [frozen-before-bound]"
 )
 
 type warningList []string

@@ -23,22 +23,22 @@ import (
 // Warnings about the workload that an AutoScaler names.
 const (
 	// Kustomize renames the target only with a nameReference.
-	warnOtherTarget    = "spec.targetRef.name: this AutoScaler scales %s, and %s exists too; if Kustomize renames them, it needs config/kustomize/namereference.yaml"
-	warnTargetMissing  = "spec.targetRef.name: %s does not exist in namespace %q yet; the AutoScaler waits for it"
-	warnKindMissing    = "spec.targetRef.kind: the cluster does not serve %s of %s yet; the AutoScaler waits for its CRD"
-	warnFlaggerTarget  = "spec.targetRef.name: Flagger keeps %s at 0 between releases and serves from its copy; scale %q instead"
-	warnControlled     = "spec.targetRef.name: %s is controlled by %s %q; make sure that its controller does not set %s"
-	warnDeletesVolumes = "spec.targetRef.name: %s has persistentVolumeClaimRetentionPolicy.whenScaled: Delete, so every scale-down deletes volumes"
-	warnReplicasUnset  = "spec.targetRef.name: %s has no %s; the AutoScaler does nothing until that is set"
-	warnTargetAtZero   = "spec.targetRef.name: %s is scaled to 0; the AutoScaler does nothing until it has a replica"
-	warnNotIdle        = "spec.targetRef.name: %s is scaled to 0 and counts as stopped; set scaleToZero.ignoreManifestZero if its manifest has replicas: 0, or else scale it to 1 after the deploy"
-	warnNotStartIdle   = "spec.targetRef.name: %s is scaled to 0 and will count as stopped; set scaleToZero.startIdle before its other autoscaler is removed, or else scale it to 1 afterwards"
-	warnReplicasSet    = "spec.targetRef.name: %s of %s was last set by %s; if your manifest sets this field, remove it as docs/tasks/remove-replicas.md describes"
-	warnAboveMax       = "spec.maxReplicas: %s has %d replicas and will be scaled down to %d by the usual steps, while all metrics are valid"
-	raiseOrScale       = "; if it needs them, raise the maximum; to skip the steps, run this after the deploy: %s"
+	warnOtherTarget    = "spec.targetRef.name: this AutoScaler scales %s, and %s exists too; if Kustomize renames them, it needs config/kustomize/namereference.yaml [similar-target]"
+	warnTargetMissing  = "spec.targetRef.name: %s does not exist in namespace %q yet; the AutoScaler waits for it [missing-target]"
+	warnKindMissing    = "spec.targetRef.kind: the cluster does not serve %s of %s yet; the AutoScaler waits for its CRD [missing-kind]"
+	warnFlaggerTarget  = "spec.targetRef.name: Flagger keeps %s at 0 between releases and serves from its copy; scale %q instead [flagger-target]"
+	warnControlled     = "spec.targetRef.name: %s is controlled by %s %q; make sure that its controller does not set %s [controlled-target]"
+	warnDeletesVolumes = "spec.targetRef.name: %s has persistentVolumeClaimRetentionPolicy.whenScaled: Delete, so every scale-down deletes volumes [deletes-volumes]"
+	warnReplicasUnset  = "spec.targetRef.name: %s has no %s; the AutoScaler does nothing until that is set [unset-replicas]"
+	warnTargetAtZero   = "spec.targetRef.name: %s is scaled to 0; the AutoScaler does nothing until it has a replica [stopped-target]"
+	warnNotIdle        = "spec.targetRef.name: %s is scaled to 0 and counts as stopped; set scaleToZero.ignoreManifestZero if its manifest has replicas: 0, or else scale it to 1 after the deploy [stopped-target]"
+	warnNotStartIdle   = "spec.targetRef.name: %s is scaled to 0 and will count as stopped; set scaleToZero.startIdle before its other autoscaler is removed, or else scale it to 1 afterwards [stopped-target]"
+	warnReplicasSet    = "spec.targetRef.name: %s of %s was last set by %s; if your manifest sets this field, remove it as docs/tasks/remove-replicas.md describes [other-writer]"
 
+	scaledDownToMax       = "spec.maxReplicas: %s has %d replicas and will be scaled down to %d by the usual steps, while all metrics are valid"
+	warnAboveMax          = scaledDownToMax + "; if it needs them, raise the maximum; to skip the steps, run this after the deploy: %s [above-maximum]"
 	warnAboveMaxInRollout = "spec.maxReplicas: %s has %d replicas and a rollout that is waiting for new pods; until that finishes or is undone, " +
-		"the count can stay above %d, because a lower one might leave no Ready pod"
+		"the count can stay above %d, because a lower one might leave no Ready pod [above-maximum-in-rollout]"
 )
 
 // flaggerSuffix ends the name of the copy from which Flagger serves.
@@ -144,7 +144,7 @@ func aboveMaxWarning(a *v1alpha1.AutoScaler, w *workload.Workload, maxReplicas i
 	if a.SparesBusyPods() && wait > 0 {
 		return fmt.Sprintf(warnAboveMaxWhileBusy, w.Key().Describe(), w.Replicas, maxReplicas, wait, spec.ScaleNowCommand(a, maxReplicas))
 	}
-	return fmt.Sprintf(warnAboveMax+raiseOrScale, w.Key().Describe(), w.Replicas, maxReplicas, spec.ScaleNowCommand(a, maxReplicas))
+	return fmt.Sprintf(warnAboveMax, w.Key().Describe(), w.Replicas, maxReplicas, spec.ScaleNowCommand(a, maxReplicas))
 }
 
 // zeroWarnings warns about a workload at 0 unless that is idle, or will be.

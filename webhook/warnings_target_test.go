@@ -65,7 +65,7 @@ func TestTargetWarnings(t *testing.T) {
 		"promises no scale-down and offers no command while a rollout waits": {
 			web().Bounds(1, 2).Obj(), []client.Object{crashing},
 			[]string{`spec.maxReplicas: Deployment "web" has 3 replicas and a rollout that is waiting for new pods; until that finishes or is undone, ` +
-				"the count can stay above 2, because a lower one might leave no Ready pod"},
+				"the count can stay above 2, because a lower one might leave no Ready pod [above-maximum-in-rollout]"},
 		},
 		"warns of a controller": {
 			web().Target("web-primary").Obj(), []client.Object{primary},

@@ -8,7 +8,7 @@ import (
 	"example.com/platform/autoscale-operator/binding/workload"
 )
 
-const warnTerraformZero = "spec.scaleToZero.ignoreManifestZero: Terraform writes %s, and a plan that is made while it is idle stops it when it is applied; set this field to true"
+const warnTerraformZero = "spec.scaleToZero.ignoreManifestZero: Terraform writes %s, and a plan that is made while it is idle stops it when it is applied; set this field to true [terraform-zero]"
 
 // terraformWarnings reads the workload live, because the cache has only the writers of its count.
 func (v *AutoScalerValidator) terraformWarnings(ctx context.Context, a *v1alpha1.AutoScaler, kind workload.Kind) []string {

@@ -15,9 +15,9 @@ import (
 
 // Warnings about a target that was probably meant in another unit.
 const (
-	warnTargetInBytes = "spec.metrics[%d]: the target is %g bytes for each pod, so the count goes to the maximum; write it in Mi or Gi, such as 512Mi"
+	warnTargetInBytes = "spec.metrics[%d]: the target is %g bytes for each pod, so the count goes to the maximum; write it in Mi or Gi, such as 512Mi [target-unit]"
 	warnTargetInCores = "spec.metrics[%d]: the target is %g cores for each pod, so this metric calls for hardly any replicas; " +
-		"write it in millicores, such as 500m, or use a target that is a percentage of the request"
+		"write it in millicores, such as 500m, or use a target that is a percentage of the request [target-unit]"
 )
 
 const (

@@ -22,7 +22,7 @@ import (
 )
 
 const warnVertical = "spec.metrics[%d]: VerticalPodAutoscaler %q changes the %s request that this target is a percentage of; " +
-	"remove %s from its controlledResources, or use a target of type AverageValue"
+	"remove %s from its controlledResources, or use a target of type AverageValue [vpa-conflict]"
 
 const (
 	verticalGroup    = "autoscaling.k8s.io"

@@ -12,6 +12,7 @@ var exemptions = map[string][]string{
 		"the owner of the replica count changed after the decision",
 		"reviewing whether %q may take over ScaleBinding",
 		"the webhook server has not been started yet",
+		"the validation of an AutoScaler panicked",
 	},
 	"only in a status, or in the plugin's output": {
 		"delete it first (kubectl",

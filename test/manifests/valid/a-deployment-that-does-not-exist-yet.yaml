@@ -1,6 +1,6 @@
 # FC-29: whoever applies both in one file must not be refused.
 # given: profile
-# warn: spec.targetRef.name: Deployment "web" does not exist in namespace "production" yet; the AutoScaler waits for it
+# warn: spec.targetRef.name: Deployment "web" does not exist in namespace "production" yet; the AutoScaler waits for it [missing-target]
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

@@ -1,5 +1,5 @@
 # given: profile
-# warn: spec.targetRef.name: Deployment "web" is scaled to 0; the AutoScaler does nothing until it has a replica
+# warn: spec.targetRef.name: Deployment "web" is scaled to 0; the AutoScaler does nothing until it has a replica [stopped-target]
 apiVersion: apps/v1
 kind: Deployment
 metadata:

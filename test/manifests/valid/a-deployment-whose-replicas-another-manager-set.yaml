@@ -1,5 +1,5 @@
 # given: profile
-# warn: spec.targetRef.name: spec.replicas of Deployment "web" was last set by corpus; if your manifest sets this field, remove it as docs/tasks/remove-replicas.md describes
+# warn: spec.targetRef.name: spec.replicas of Deployment "web" was last set by corpus; if your manifest sets this field, remove it as docs/tasks/remove-replicas.md describes [other-writer]
 apiVersion: apps/v1
 kind: Deployment
 metadata:

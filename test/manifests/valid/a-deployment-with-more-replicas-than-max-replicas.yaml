@@ -1,6 +1,6 @@
 # given: profile
-# warn: spec.targetRef.name: spec.replicas of Deployment "web" was last set by corpus; if your manifest sets this field, remove it as docs/tasks/remove-replicas.md describes
-# warn: spec.maxReplicas: Deployment "web" has 30 replicas and will be scaled down to 20 by the usual steps, while all metrics are valid; if it needs them, raise the maximum; to skip the steps, run this after the deploy: kubectl autoscaler pause web --replicas 20 --for 2m -n …
+# warn: spec.targetRef.name: spec.replicas of Deployment "web" was last set by corpus; if your manifest sets this field, remove it as docs/tasks/remove-replicas.md describes [other-writer]
+# warn: spec.maxReplicas: Deployment "web" has 30 replicas and will be scaled down to 20 by the usual steps, while all metrics are valid; if it needs them, raise the maximum; to skip the steps, run this after the deploy: kubectl autoscaler pause web --replicas 20 --for 2m -n … [above-maximum]
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,5 +1,5 @@
 # given: deployment, profile, hpa
-# warn: spec.dryRun: HorizontalPodAutoscaler "web" already scales Deployment "web"; this AutoScaler only recommends
+# warn: spec.dryRun: HorizontalPodAutoscaler "web" already scales Deployment "web"; this AutoScaler only recommends [dry-run]
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

@@ -1,5 +1,5 @@
 # given: deployment, profile
-# warn: spec.targetRef.name: this AutoScaler scales Deployment "web", and Deployment "dev-web" exists too; if Kustomize renames them, it needs config/kustomize/namereference.yaml
+# warn: spec.targetRef.name: this AutoScaler scales Deployment "web", and Deployment "dev-web" exists too; if Kustomize renames them, it needs config/kustomize/namereference.yaml [similar-target]
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,5 +1,5 @@
 # given: deployment
-# warn: spec.metrics[0].metricProfileRef: MetricProfile "nobody-made-this" does not exist yet; this metric is not used until it does
+# warn: spec.metrics[0].metricProfileRef: MetricProfile "nobody-made-this" does not exist yet; this metric is not used until it does [missing-profile]
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

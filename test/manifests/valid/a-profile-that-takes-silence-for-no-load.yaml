@@ -1,5 +1,5 @@
 # FC-3
-# warn: spec.onEmpty: with Zero, a service whose series are lost is scaled down as if it were idle; set freshness to prevent that
+# warn: spec.onEmpty: with Zero, a service whose series are lost is scaled down as if it were idle; set freshness to prevent that [zero-without-freshness]
 apiVersion: autoscale.example.com/v1alpha1
 kind: MetricProfile
 metadata:

@@ -1,4 +1,4 @@
-# warn: spec.budget: is deprecated and has no effect; limit the load with the endpoint's maxConcurrentQueries in the operator's configuration
+# warn: spec.budget: is deprecated and has no effect; limit the load with the endpoint's maxConcurrentQueries in the operator's configuration [deprecated-budget]
 apiVersion: autoscale.example.com/v1alpha1
 kind: MetricProfile
 metadata:

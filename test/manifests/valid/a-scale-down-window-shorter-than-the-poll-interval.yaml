@@ -1,5 +1,5 @@
 # given: deployment, profile
-# warn: spec.behavior.scaleDownStabilizationSeconds: is shorter than the poll interval of 15 s, so a single low sample scales down
+# warn: spec.behavior.scaleDownStabilizationSeconds: is shorter than the poll interval of 15 s, so a single low sample scales down [short-window]
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

@@ -1,5 +1,5 @@
 # given: deployment, profile
-# warn: spec.behavior.scaleUpStabilizationSeconds: is shorter than the poll interval of 15 s, so a single high sample scales up
+# warn: spec.behavior.scaleUpStabilizationSeconds: is shorter than the poll interval of 15 s, so a single high sample scales up [short-window]
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

@@ -1,5 +1,5 @@
 # given: deployment, profile
-# warn: spec.schedules[0].maxReplicas: is not reached, because the freeze starts at the same time; use an earlier schedule for it
+# warn: spec.schedules[0].maxReplicas: is not reached, because the freeze starts at the same time; use an earlier schedule for it [frozen-before-bound]
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

@@ -1,5 +1,5 @@
 # given: deployment, profile
-# warn: spec.schedules[0].maxReplicas: is below spec.minReplicas, so the count stays at 2
+# warn: spec.schedules[0].maxReplicas: is below spec.minReplicas, so the count stays at 2 [schedule-below-minimum]
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

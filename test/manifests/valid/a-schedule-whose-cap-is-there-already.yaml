@@ -1,5 +1,5 @@
 # given: deployment, profile
-# warn: spec.schedules[0].maxReplicas: has no effect, because it equals spec.maxReplicas
+# warn: spec.schedules[0].maxReplicas: has no effect, because it equals spec.maxReplicas [no-effect]
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

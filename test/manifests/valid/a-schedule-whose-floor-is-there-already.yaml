@@ -1,5 +1,5 @@
 # given: deployment, profile
-# warn: spec.schedules[0].minReplicas: has no effect, because it is not above spec.minReplicas (2)
+# warn: spec.schedules[0].minReplicas: has no effect, because it is not above spec.minReplicas (2) [no-effect]
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

@@ -1,5 +1,5 @@
 # given: deployment, profile
-# warn: spec.schedules[0].minReplicas: raises spec.maxReplicas (20) too while the schedule is active
+# warn: spec.schedules[0].minReplicas: raises spec.maxReplicas (20) too while the schedule is active [schedule-raises-maximum]
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

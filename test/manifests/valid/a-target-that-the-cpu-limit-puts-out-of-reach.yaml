@@ -1,4 +1,4 @@
-# warn: spec.metrics[0]: scaling up needs more than 91%, but a pod that is throttled at its CPU limit may show only 83%; lower the target or raise the limit
+# warn: spec.metrics[0]: scaling up needs more than 91%, but a pod that is throttled at its CPU limit may show only 83%; lower the target or raise the limit [unreachable-target]
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,6 +1,6 @@
 # FC-27: one upgrade adds this and removes the HPA.
 # given: deployment, profile, hpa
-# warn: spec.claimPolicy: HorizontalPodAutoscaler "web" already scales Deployment "web"; this AutoScaler waits, and takes over when that is deleted
+# warn: spec.claimPolicy: HorizontalPodAutoscaler "web" already scales Deployment "web"; this AutoScaler waits, and takes over when that is deleted [waits-for-owner]
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

@@ -1,5 +1,5 @@
 # given: deployment, profile
-# warn: spec.pausedUntil: this time has passed, so the pause is over
+# warn: spec.pausedUntil: this time has passed, so the pause is over [pause-expired]
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

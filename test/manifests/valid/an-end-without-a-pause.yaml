@@ -1,5 +1,5 @@
 # given: deployment, profile
-# warn: spec.pausedUntil: has no effect unless spec.paused is set
+# warn: spec.pausedUntil: has no effect unless spec.paused is set [no-effect]
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

@@ -1,6 +1,6 @@
 # given: deployment, profile
-# warn: spec.maxReplicas: equals minReplicas, so metrics never change the count
-# warn: spec.fallback.floorReplicas: has no effect, because it is not above minReplicas (1)
+# warn: spec.maxReplicas: equals minReplicas, so metrics never change the count [fixed-count]
+# warn: spec.fallback.floorReplicas: has no effect, because it is not above minReplicas (1) [no-effect]
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

@@ -1,12 +1,12 @@
 # given: deployment, profile
-# warn: spec.pausedUntil: has no effect unless spec.paused is set
-# warn: spec.pauseReason: has no effect unless spec.paused is set
-# warn: spec.maxReplicas: equals minReplicas, so metrics never change the count
-# warn: spec.behavior.toleranceUp: replicas are added only at 2 times the load that they carry
-# warn: spec.behavior.toleranceDown: this metric never scales down
-# warn: spec.metrics[0].behavior.toleranceUp: replicas are added only at 2 times the load that they carry
-# warn: spec.metrics[0].behavior.toleranceDown: this metric never scales down
-# warn: spec.fallback.floorReplicas: has no effect, because it is not above minReplicas (1000)
+# warn: spec.pausedUntil: has no effect unless spec.paused is set [no-effect]
+# warn: spec.pauseReason: has no effect unless spec.paused is set [no-effect]
+# warn: spec.maxReplicas: equals minReplicas, so metrics never change the count [fixed-count]
+# warn: spec.behavior.toleranceUp: replicas are added only at 2 times the load that they carry [wide-tolerance]
+# warn: spec.behavior.toleranceDown: this metric never scales down [wide-tolerance]
+# warn: spec.metrics[0].behavior.toleranceUp: replicas are added only at 2 times the load that they carry [wide-tolerance]
+# warn: spec.metrics[0].behavior.toleranceDown: this metric never scales down [wide-tolerance]
+# warn: spec.fallback.floorReplicas: has no effect, because it is not above minReplicas (1000) [no-effect]
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

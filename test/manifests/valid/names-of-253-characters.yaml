@@ -1,6 +1,6 @@
 # FC-47: nothing is derived by cutting a name.
 # given: profile
-# warn: spec.targetRef.name: Deployment "…
+# warn: spec.targetRef.name: Deployment "… [missing-target]
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

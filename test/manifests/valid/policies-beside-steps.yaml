@@ -1,5 +1,5 @@
 # given: deployment, profile
-# warn: spec.behavior.scaleDownMaxStep: has no effect, because scaleDown.policies overrides it
+# warn: spec.behavior.scaleDownMaxStep: has no effect, because scaleDown.policies overrides it [no-effect]
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

@@ -1,7 +1,7 @@
 # given: deployment, profile
-# warn: spec.schedules[0].minReplicas: has no effect, because it is not above spec.minReplicas (1)
-# warn: spec.schedules[0].maxReplicas: is not reached, because the freeze starts at the same time; use an earlier schedule for it
-# warn: spec.schedules[1].minReplicas: is not reached, because the freeze starts at the same time; use an earlier schedule for it
+# warn: spec.schedules[0].minReplicas: has no effect, because it is not above spec.minReplicas (1) [no-effect]
+# warn: spec.schedules[0].maxReplicas: is not reached, because the freeze starts at the same time; use an earlier schedule for it [frozen-before-bound]
+# warn: spec.schedules[1].minReplicas: is not reached, because the freeze starts at the same time; use an earlier schedule for it [frozen-before-bound]
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

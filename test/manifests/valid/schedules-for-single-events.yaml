@@ -1,5 +1,5 @@
 # given: deployment, profile
-# warn: spec.schedules[0].start: this event is over, so the schedule has no effect; correct the date or remove the schedule
+# warn: spec.schedules[0].start: this event is over, so the schedule has no effect; correct the date or remove the schedule [schedule-ended]
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

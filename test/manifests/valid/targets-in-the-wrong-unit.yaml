@@ -1,6 +1,6 @@
 # given: deployment
-# warn: spec.metrics[0]: the target is 0.512 bytes for each pod, so the count goes to the maximum; write it in Mi or Gi, such as 512Mi
-# warn: spec.metrics[1]: the target is 50 cores for each pod, so this metric calls for hardly any replicas; write it in millicores, such as 500m, or use a target that is a percentage of the request
+# warn: spec.metrics[0]: the target is 0.512 bytes for each pod, so the count goes to the maximum; write it in Mi or Gi, such as 512Mi [target-unit]
+# warn: spec.metrics[1]: the target is 50 cores for each pod, so this metric calls for hardly any replicas; write it in millicores, such as 500m, or use a target that is a percentage of the request [target-unit]
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

@@ -1,5 +1,5 @@
 # The manifest of the document that this project began with, as it is printed there.
-# warn: spec.targetRef.name: Deployment "order-service" does not exist in namespace "production" yet; the AutoScaler waits for it
+# warn: spec.targetRef.name: Deployment "order-service" does not exist in namespace "production" yet; the AutoScaler waits for it [missing-target]
 apiVersion: autoscale.example.com/v1alpha1
 kind: MetricProfile
 metadata:

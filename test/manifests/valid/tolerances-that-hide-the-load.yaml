@@ -1,7 +1,7 @@
 # FC-14: 500m is 0.5
 # given: deployment, profile
-# warn: spec.behavior.toleranceUp: replicas are added only at 1.5 times the load that they carry
-# warn: spec.behavior.toleranceDown: this metric never scales down
+# warn: spec.behavior.toleranceUp: replicas are added only at 1.5 times the load that they carry [wide-tolerance]
+# warn: spec.behavior.toleranceDown: this metric never scales down [wide-tolerance]
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

@@ -219,7 +219,7 @@ func TestVerticalPodAutoscalerWarning(t *testing.T) {
 		return strings.Join(slices.DeleteFunc(user.Warnings(), func(w string) bool { return !strings.Contains(w, "VerticalPodAutoscaler") }), "\n")
 	}
 	const warned = `spec.metrics[0]: VerticalPodAutoscaler "sizes" changes the cpu request that this target is a percentage of; ` +
-		"remove cpu from its controlledResources, or use a target of type AverageValue"
+		"remove cpu from its controlledResources, or use a target of type AverageValue [vpa-conflict]"
 	withVertical := func(t *testing.T, fields string) *cluster {
 		t.Helper()
 		c := newCluster(t, e)

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"strings"
 
 	jsonpatch "gopkg.in/evanphx/json-patch.v4"
 	admissionv1 "k8s.io/api/admission/v1"
@@ -21,7 +20,6 @@ import (
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/decode"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/manifest"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/lint"
-	"example.com/platform/autoscale-operator/webhook"
 )
 
 // request returns an anonymous dry-run create request.
@@ -143,21 +141,6 @@ func (c *checker) replace(i *item) {
 		i.addFinding(LevelWarning, RuleSet, "metadata.name", "another object in the given files has the same name; the one that is applied last wins")
 		i.findings[len(i.findings)-1].See = &before.Position
 		c.store.remove(i.key())
-	}
-}
-
-// addWarnings parses warnings of the form "field: message".
-func (i *item) addWarnings(rule Rule, warnings []string) {
-	for _, w := range warnings {
-		path, message, found := strings.Cut(w, ": ")
-		if !found || strings.ContainsAny(path, " \"") {
-			path, message = "", w
-		}
-		level := LevelWarning
-		if webhook.IsAdvisory(w) {
-			level = LevelNote
-		}
-		i.addFinding(level, rule, path, message).Check = checkOfWarning(message)
 	}
 }
 

@@ -78,6 +78,8 @@ type Finding struct {
 	// Check is set for a fault between an autoscaler and other objects. Reason is set if an annotation accepts it.
 	Check  lint.Check
 	Reason string
+	// warning is the name of the webhook's warning, or empty.
+	warning string
 }
 
 // Text returns the message, prefixed with the field if it does not name it.

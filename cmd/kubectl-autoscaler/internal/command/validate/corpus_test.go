@@ -77,8 +77,10 @@ func TestTheCorpusIsAnsweredAsByTheAPIServer(t *testing.T) {
 		t.Run(c.Name, func(t *testing.T) {
 			code, findings := answer(t, &c, config)
 			warnings, notes := messagesOf(findings, check.LevelWarning), messagesOf(findings, check.LevelNote)
-			advisories := slices.DeleteFunc(slices.Clone(notes), func(note string) bool { return !webhook.IsAdvisory(note) })
-			assert.False(t, slices.ContainsFunc(warnings, webhook.IsAdvisory), "an advisory must not fail --warnings-as-errors")
+			// With all given, nothing else is left open.
+			advisories := slices.DeleteFunc(notes, func(note string) bool { return strings.Contains(note, "some validation rules were not checked") })
+			wantedWarnings, wantedAdvisories := warningsOf(&c, met)
+			assert.Empty(t, differences(wantedAdvisories, advisories))
 			switch {
 			case onlyACluster[c.Name] != "":
 				met[c.Name] = true
@@ -89,7 +91,7 @@ func TestTheCorpusIsAnsweredAsByTheAPIServer(t *testing.T) {
 				assert.Equal(t, cli.ExitFound, code)
 			case c.Valid:
 				assert.Equal(t, cli.ExitOK, code)
-				assert.Empty(t, differences(wantedWarnings(&c, met), append(warnings, advisories...)))
+				assert.Empty(t, differences(wantedWarnings, warnings))
 				assert.Empty(t, messagesOf(findings, check.LevelError))
 			default:
 				assert.Equal(t, cli.ExitFound, code)
@@ -98,9 +100,6 @@ func TestTheCorpusIsAnsweredAsByTheAPIServer(t *testing.T) {
 					wanted, met[c.Name] = append(wanted, manifests.Text(more)), true
 				}
 				assert.Empty(t, differences(wanted, refusal(&c, firstFailedStep(findings))))
-			}
-			for _, note := range slices.DeleteFunc(notes, webhook.IsAdvisory) {
-				assert.Contains(t, note, "some validation rules were not checked", "with all given, nothing else is left open")
 			}
 		})
 	}
@@ -185,8 +184,8 @@ func wantedCauses(c *manifests.Case) []manifests.Text {
 	return all
 }
 
-func wantedWarnings(c *manifests.Case, met map[string]bool) []manifests.Text {
-	var all []manifests.Text
+// warningsOf returns the texts that a case expects as warnings and as notes.
+func warningsOf(c *manifests.Case, met map[string]bool) (warnings, advisories []manifests.Text) {
 	for _, w := range c.Warnings {
 		clusters := false
 		for prefix := range ofTheCluster {
@@ -194,11 +193,15 @@ func wantedWarnings(c *manifests.Case, met map[string]bool) []manifests.Text {
 				clusters, met[prefix] = true, true
 			}
 		}
-		if !clusters {
-			all = append(all, w)
+		switch text, _ := webhook.CutName(string(w)); {
+		case clusters:
+		case webhook.IsAdvisory(string(w)):
+			advisories = append(advisories, manifests.Text(text))
+		default:
+			warnings = append(warnings, manifests.Text(text))
 		}
 	}
-	return all
+	return warnings, advisories
 }
 
 // differences between what is wanted, in any order, and what is reported.
