@@ -3,7 +3,7 @@
 #
 #	hack/plugin-archive.sh bin v0.7.1 linux/amd64 darwin/arm64
 #
-# The archives depend only on the commit, the version and the Go version. The script needs GNU tar.
+# The archives depend only on the commit and the version. The script needs GNU tar.
 set -o errexit -o nounset -o pipefail
 cd "$(dirname "$0")/.."
 MAKE=${MAKE:-make}

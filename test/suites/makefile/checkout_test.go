@@ -31,7 +31,7 @@ func newCheckout(t *testing.T) *checkout {
 	t.Helper()
 	c := &checkout{T: t, dir: filepath.Join(t.TempDir(), "the team's projects"), architecture: "arm64"}
 	for _, file := range []string{
-		"Makefile", ".gitattributes", "LICENSE", "go.mod", "charts/autoscale-operator/Chart.yaml", "hack/image/go.mod", "hack/plugin-archive.sh",
+		"Makefile", "Dockerfile", ".gitattributes", "LICENSE", "go.mod", "charts/autoscale-operator/Chart.yaml", "hack/image/go.mod", "hack/plugin-archive.sh",
 	} {
 		c.copy(filepath.Join(root, file), file)
 	}

@@ -3,7 +3,6 @@
 package makefile
 
 import (
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -23,15 +22,14 @@ func TestDockerfile(t *testing.T) {
 	for _, architecture := range []string{"amd64", "arm64"} {
 		t.Run("builds the binary for "+architecture, func(t *testing.T) {
 			c := newCheckout(t)
-			c.copy(filepath.Join(root, "Dockerfile"), "Dockerfile")
 			stage := buildStage.FindStringSubmatch(c.read("Dockerfile"))
 			require.NotNil(t, stage)
-			platform := map[string]string{"TARGETOS": "linux", "TARGETARCH": architecture}
+			given := map[string]string{"TARGETOS": "linux", "TARGETARCH": architecture, "GO_VERSION": "1.99.1"}
 			var variables []string
 			for _, argument := range buildArgument.FindAllStringSubmatch(stage[1], -1) {
 				name, assignment := argument[1], argument[2]
 				if assignment == "" {
-					assignment = "=" + platform[name]
+					assignment = "=" + given[name]
 				}
 				variables = append(variables, name+assignment)
 			}
@@ -40,6 +38,7 @@ func TestDockerfile(t *testing.T) {
 
 			require.NoError(t, err)
 			assert.Equal(t, "linux/"+architecture+"\n", c.read("out/manager"))
+			assert.Contains(t, c.lastCall(), "GOTOOLCHAIN=go1.99.1 go build", "a build argument overrides the pinned version")
 		})
 	}
 }

@@ -5,6 +5,7 @@ package makefile
 import (
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -90,6 +91,35 @@ func TestImage(t *testing.T) {
 		c.mustMake("image")
 		assert.Equal(t, "linux/arm64\n", c.read("bin/image.tar"))
 	})
+}
+
+// pinnedGo returns the toolchain that the Dockerfile names.
+func pinnedGo(t *testing.T) string {
+	t.Helper()
+	dockerfile, err := os.ReadFile(filepath.Join(root, "Dockerfile"))
+	require.NoError(t, err)
+	version := regexp.MustCompile(`(?m)^ARG GO_VERSION=(\d+\.\d+\.\d+)$`).FindSubmatch(dockerfile)
+	require.NotNil(t, version, "the Dockerfile must name an exact version of Go")
+	return "go" + string(version[1])
+}
+
+func TestGoVersion(t *testing.T) {
+	for target, command := range map[string]string{"image": "build", "deploy": "build", "plugin-archive": "build", "vulncheck": "run"} {
+		t.Run("is the pinned one for "+target+", whatever the environment says", func(t *testing.T) {
+			c := newCheckout(t)
+			_, err := c.run("env", "GO_VERSION=1.20", "GOTOOLCHAIN=local", "make", target, image)
+			require.NoError(t, err)
+			assert.Contains(t, c.read("calls"), "GOTOOLCHAIN="+pinnedGo(t)+" go "+command)
+		})
+	}
+
+	for _, target := range []string{"test", "install-plugin", "cluster-up"} {
+		t.Run("is the installed one for "+target, func(t *testing.T) {
+			c := newCheckout(t)
+			c.mustMake(target)
+			assert.NotContains(t, c.read("calls"), "GOTOOLCHAIN")
+		})
+	}
 }
 
 func TestInstallPlugin(t *testing.T) {

@@ -9,7 +9,7 @@ case $call in
 'go env '*) exit ;;
 esac
 
-echo "$call" >>"$CALLS"
+echo "${GOTOOLCHAIN:+GOTOOLCHAIN=$GOTOOLCHAIN }$call" >>"$CALLS"
 case $call in
 *"${FAILING:-nothing fails}"*)
 	echo FAIL
