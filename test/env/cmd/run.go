@@ -4,19 +4,15 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"syscall"
 
 	"github.com/spf13/cobra"
 	"helm.sh/helm/v4/pkg/chart/v2/loader"
-	"helm.sh/helm/v4/pkg/strvals"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
 	"example.com/platform/autoscale-operator/test/env/binaries"
@@ -94,59 +90,6 @@ func runCommand() *cobra.Command {
 	nodes.add(c)
 	c.Flags().StringVar(&valuesFile, "values", "", "file of values for the chart, as for helm install")
 	return c
-}
-
-func manifestCommand() *cobra.Command {
-	release := chart.Release{CreateNamespace: true}
-	var valuesFile, set string
-	c := &cobra.Command{
-		Use:   "manifest",
-		Short: "Print the chart as a manifest for kubectl",
-		Args:  cobra.NoArgs,
-		RunE: func(c *cobra.Command, _ []string) error {
-			values, err := readValues(valuesFile, "")
-			if err != nil {
-				return err
-			}
-			if err := strvals.ParseInto(set, values); err != nil {
-				return err
-			}
-			return writeManifest(c.OutOrStdout(), c.ErrOrStderr(), release, values)
-		},
-	}
-	c.Flags().StringVar(&valuesFile, "values", "", "file of values for the chart, as for helm install")
-	c.Flags().StringVar(&set, "set", "", "values for the chart, as for helm install")
-	c.Flags().StringVar(&release.KubeVersion, "kube-version", "", "version of Kubernetes, if it is older than 1.36")
-	return c
-}
-
-// writeManifest writes all objects of a release, with its MetricProfiles last.
-func writeManifest(out, notes io.Writer, release chart.Release, values map[string]any) error {
-	objects, err := chart.Render(release, values)
-	if err != nil {
-		return err
-	}
-	profiles, err := chart.MetricProfiles(release, values)
-	if err != nil {
-		return err
-	}
-	if len(profiles) > 0 {
-		fmt.Fprintln(notes, "The manifest ends with MetricProfiles. On a new cluster apply it twice: kubectl needs their CRD first.")
-	}
-	for _, o := range slices.Concat(objects, profiles) {
-		// Helm does not manage this manifest.
-		unstructured.RemoveNestedField(o.Object, "metadata", "labels", "app.kubernetes.io/managed-by")
-		unstructured.RemoveNestedField(o.Object, "metadata", "annotations", "meta.helm.sh/release-name")
-		unstructured.RemoveNestedField(o.Object, "metadata", "annotations", "meta.helm.sh/release-namespace")
-		text, err := yaml.Marshal(o.Object)
-		if err != nil {
-			return err
-		}
-		if _, err := fmt.Fprintf(out, "---\n%s", text); err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 // run builds and execs the operator.

@@ -74,6 +74,7 @@ func (k *Kustomization) Reconcile(ctx context.Context, objects []*unstructured.U
 	pruned, err := k.manager.DeleteAll(ctx, stale, ssa.DeleteOptions{
 		PropagationPolicy: metav1.DeletePropagationBackground,
 		Inclusions:        k.manager.GetOwnerLabels(k.name, k.namespace),
+		Exclusions:        map[string]string{group + "/prune": "disabled"},
 	})
 	k.inventory = desired
 	if err != nil {

@@ -23,7 +23,7 @@ import (
 	"example.com/platform/autoscale-operator/test/env/release"
 )
 
-// The release is adopted from install.yaml, so kubectl owns the CRDs' annotations, and removes those that config/crd lacks.
+// The release is adopted from plain manifests, so kubectl owns the CRDs' annotations, and removes those that config/crd lacks.
 func TestCRDsThatLeaveTheRelease(t *testing.T) {
 	const name = "adopted"
 	old := release.Latest.Chart(t)

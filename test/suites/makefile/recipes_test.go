@@ -85,6 +85,15 @@ func TestValues(t *testing.T) {
 	}
 }
 
+func TestInstallManifest(t *testing.T) {
+	t.Run("deletes the single manifest of an earlier version", func(t *testing.T) {
+		c := newCheckout(t)
+		c.copy(os.DevNull, "bin/install.yaml")
+		c.mustMake("install-manifest")
+		assert.NoFileExists(t, c.path("bin/install.yaml"))
+	})
+}
+
 func TestImage(t *testing.T) {
 	t.Run("is for the machine's architecture alone, so that Docker can load it", func(t *testing.T) {
 		c := newCheckout(t)

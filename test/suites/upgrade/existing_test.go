@@ -38,9 +38,9 @@ config: {endpoints: [{name: main, url: %q}]}
 func TestExistingInstallation(t *testing.T) {
 	for _, version := range []binaries.Tool{binaries.Helm3, binaries.Helm4} {
 		for name, story := range map[string]func(*admin){
-			"adopts an install from install.yaml":       moveToHelm,
+			"adopts an install from the manifests":      moveToHelm,
 			"restores a deleted namespace, and renames": restoreNamespace,
-			"replaces an install from install.yaml":     replaceManifest,
+			"replaces an install from the manifests":    replaceManifest,
 		} {
 			t.Run(fmt.Sprint(version, " ", name), func(t *testing.T) { story(newAdmin(t, version)) })
 		}
@@ -60,7 +60,7 @@ func moveToHelm(a *admin) {
 	output, err := a.try(move + " --set=resources.requests.memory=100Gi,webhook.timeoutSeconds=7")
 	require.Error(a, err)
 	require.Contains(a, output, "must be less than or equal to memory limit")
-	a.run(a.commands("--force-conflicts -f bin/install.yaml"))
+	a.run(a.commands("--force-conflicts -f bin/crds.yaml"))
 	a.requireIntact()
 
 	a.run(move)
@@ -93,10 +93,10 @@ func replaceManifest(a *admin) {
 	a.startWorkload()
 	a.requireRejection(renamed(a.helmInstall()), "an autoscale-operator that Helm does not manage")
 
-	a.run(a.commands("kubectl get -f bin/install.yaml"))
-	for left := range strings.Lines(a.run("kubectl get -f bin/install.yaml --ignore-not-found -o name")) {
-		assert.Regexp(a, "^(customresourcedefinition|metricprofile|namespace)", left)
-	}
+	a.run("kubectl -n " + chart.Namespace + " create secret generic credentials")
+	a.run(a.commands("kubectl delete --ignore-not-found -f bin/operator.yaml"))
+	assert.Empty(a, a.run("kubectl get -f bin/operator.yaml --ignore-not-found -o name"))
+	a.run("kubectl get -f bin/crds.yaml && kubectl -n " + chart.Namespace + " get secret credentials")
 	a.run(renamed(a.helmInstall()) + " --take-ownership --server-side=false")
 	a.requireIntact()
 }
@@ -174,11 +174,11 @@ func (a *admin) run(commands string) string {
 
 func (a *admin) applyManifest() {
 	a.Helper()
-	manifest, err := exec.CommandContext(a.Context(), a.renderer, "manifest", "--values="+filepath.Join(a.shell.Dir, "values.yaml")).Output()
-	require.NoError(a, err)
-	require.NoError(a, os.WriteFile(filepath.Join(a.shell.Dir, "bin", "install.yaml"), manifest, 0o600))
+	values, bin := filepath.Join(a.shell.Dir, "values.yaml"), filepath.Join(a.shell.Dir, "bin")
+	output, err := exec.CommandContext(a.Context(), a.renderer, "manifest", "--values="+values, bin).CombinedOutput()
+	require.NoError(a, err, "%s", output)
 	_, apply, _ := strings.Cut(a.commands("make install-manifest"), "\n")
-	if _, err := a.try(apply); err != nil { // The page says to apply a manifest with MetricProfiles twice.
+	if _, err := a.try(apply); err != nil { // The page says to apply the manifests twice if they have MetricProfiles.
 		a.run(apply)
 	}
 }
