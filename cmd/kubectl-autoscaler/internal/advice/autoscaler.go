@@ -3,6 +3,7 @@ package advice
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -65,11 +66,15 @@ func (a *analyzer) readAutoscaler(ctx context.Context, from input.Object) (*auto
 // describeConversionError rewords an error of handover for a user who did not ask for an AutoScaler. An HPA's fields
 // have the same names as an AutoScaler's, but a ScaledObject's do not.
 func describeConversionError(from input.Object, err error) string {
-	const rejected = "the AutoScaler would be rejected: "
-	if from.GetKind() == input.KindHPA {
-		return strings.ReplaceAll(err.Error(), rejected, "")
+	rejection, isRejected := errors.AsType[*convert.RejectionError](err)
+	if !isRejected {
+		return err.Error()
 	}
-	return strings.ReplaceAll(err.Error(), rejected, "the replay converts it to an AutoScaler, which is invalid: ")
+	prefix := "the replay converts it to an AutoScaler, which is invalid: "
+	if from.GetKind() == input.KindHPA {
+		prefix = ""
+	}
+	return strings.Replace(err.Error(), rejection.Error(), rejection.Describe(prefix), 1) // err may wrap it
 }
 
 // describeTypos has a sentence for each unknown field of an HPA or a ScaledObject in a file. In a cluster, such a

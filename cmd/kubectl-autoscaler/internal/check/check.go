@@ -110,9 +110,16 @@ func (c *checker) checkSchema(ctx context.Context, d *manifest.Document) *item {
 	}
 	errs := i.validate(ctx, i.object)
 	i.addErrors(RuleSchema, invalidError(i, errs))
-	i.isUnchecked = slices.ContainsFunc(errs, isOversized) || i.object.Object["spec"] == nil
+	skipsRules := slices.ContainsFunc(errs, isOversized)
+	if skipsRules {
+		i.addFinding(LevelNote, RuleSchema, "", rulesSkipped)
+	}
+	i.isUnchecked = skipsRules || i.object.Object["spec"] == nil
 	return i
 }
+
+// rulesSkipped is the API server's message, which it returns as an error of the object.
+const rulesSkipped = "some validation rules were not checked because the object was invalid; correct the existing errors to complete validation"
 
 // hpaFields maps the fields that users copy from an HPA to their counterparts.
 var hpaFields = map[string]string{
@@ -187,8 +194,8 @@ func (i *item) addErrors(rule Rule, err error) {
 		if isRejected(f.Field, rejected) {
 			continue
 		}
-		if strings.Contains(f.Message, errUnchecked.Error()) {
-			i.addFinding(LevelNote, rule, "", errUnchecked.Error())
+		if rule == RuleServer && strings.Contains(f.Message, rulesSkipped) {
+			i.addFinding(LevelNote, rule, "", rulesSkipped)
 			continue
 		}
 		i.addFinding(LevelError, rule, f.Field, f.Message)

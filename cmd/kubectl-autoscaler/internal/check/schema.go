@@ -2,7 +2,6 @@ package check
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -138,7 +137,7 @@ func (k *kind) validate(ctx context.Context, u *unstructured.Unstructured) field
 	errs = append(errs, listtype.ValidateListSetsAndMaps(nil, k.structural, u.Object)...)
 	sortErrors(errs)
 	if slices.ContainsFunc(errs, isOversized) {
-		return append(errs, field.InternalError(nil, errUnchecked))
+		return errs
 	}
 	// The rules come first, because they would report a removed field as missing.
 	ruleErrs := k.validateRules(ctx, u, errs)
@@ -176,9 +175,6 @@ func (k *kind) validateRules(ctx context.Context, u *unstructured.Unstructured, 
 		return strings.Contains(err.Detail, "evaluating rule") || strings.Contains(err.Detail, "for rule:") || slices.ContainsFunc(blocking, isNear)
 	})
 }
-
-// errUnchecked matches the API server's message.
-var errUnchecked = errors.New("some validation rules were not checked because the object was invalid; correct the existing errors to complete validation")
 
 // Schema validates one of the operator's objects against its CRD's schema.
 func Schema(ctx context.Context, obj any) field.ErrorList {

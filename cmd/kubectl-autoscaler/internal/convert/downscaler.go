@@ -58,7 +58,7 @@ func (d *Draft) undoDowntime(originalReplicas string) {
 		}
 	case s.Paused:
 		s.Paused, s.PauseReason = false, ""
-		d.Notes = slices.DeleteFunc(d.Notes, func(n Note) bool { return strings.Contains(n.Text, "paused: true") })
+		d.Notes = slices.DeleteFunc(d.Notes, func(n Note) bool { return n == d.pauseNote })
 		d.note(NeedsReview, "kube-downscaler has paused the ScaledObject for now, so the draft is not paused. Take over during uptime, while the workload has replicas.")
 	}
 }

@@ -5,12 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding/workload"
@@ -55,6 +53,8 @@ type Draft struct {
 	failsWhenEmpty bool
 	// awakeBecause is why a draft that could scale to zero must not.
 	awakeBecause string
+	// pauseNote says that the draft is paused because its source is.
+	pauseNote Note
 }
 
 // FromFormula marks the metric that stands for a ScaledObject's scalingModifiers.
@@ -80,10 +80,12 @@ type Note struct {
 	Text string
 }
 
-func (d *Draft) note(kind NoteKind, format string, args ...any) {
-	if n := (Note{kind, cli.Escape(fmt.Sprintf(format, args...))}); !slices.Contains(d.Notes, n) {
+func (d *Draft) note(kind NoteKind, format string, args ...any) Note {
+	n := Note{kind, cli.Escape(fmt.Sprintf(format, args...))}
+	if !slices.Contains(d.Notes, n) {
 		d.Notes = append(d.Notes, n)
 	}
+	return n
 }
 
 // Has reports whether the draft has a note of the kind.
@@ -167,28 +169,17 @@ func (d *Draft) Validate(ctx context.Context) error {
 		a.Namespace = metav1.NamespaceDefault // any namespace will do
 	}
 	limits := v1alpha1.Limits{MaxReplicas: v1alpha1.MaxReplicasCeiling}
-	problems := describe("the AutoScaler", append(check.Schema(ctx, a), spec.ValidateAutoScaler(a, limits)...))
+	rejection := &RejectionError{ofAutoScaler: append(check.Schema(ctx, a), spec.ValidateAutoScaler(a, limits)...)}
 	for _, p := range d.Profiles {
 		metric := slices.IndexFunc(a.Spec.Metrics, func(m v1alpha1.MetricSpec) bool { return m.MetricProfileRef == p.Name })
 		errs := append(check.Schema(ctx, p), spec.ValidateMetricProfile(p)...)
-		problems = append(problems, describe("the MetricProfile of metric "+a.Spec.Metrics[metric].Name, errs)...)
+		prefix := "the MetricProfile of metric " + a.Spec.Metrics[metric].Name + " would be rejected: "
+		rejection.ofProfiles = append(rejection.ofProfiles, describe(prefix, errs)...)
 	}
-	if len(problems) > 0 {
-		return errors.New(strings.Join(problems, "; "))
+	if len(rejection.ofAutoScaler)+len(rejection.ofProfiles) > 0 {
+		return rejection
 	}
 	return nil
-}
-
-func describe(object string, errs field.ErrorList) []string {
-	var problems []string
-	for _, err := range errs {
-		// The API server adds an internal error to say that other errors kept it from checking further.
-		if err.Type == field.ErrorTypeInternal && len(errs) > 1 {
-			continue
-		}
-		problems = append(problems, object+" would be rejected: "+strings.TrimPrefix(err.Error(), "<nil>: "))
-	}
-	return problems
 }
 
 // The schema's limits on lists. They are checked early, because making names unique takes quadratic time.

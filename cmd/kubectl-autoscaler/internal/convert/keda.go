@@ -145,13 +145,13 @@ func (d *Draft) setPauses(annotations map[string]string) {
 	s := &d.AutoScaler.Spec
 	if replicas, pinned := annotations[keda.PausedReplicas]; pinned {
 		s.Paused, s.PauseReason = true, "the ScaledObject had "+keda.PausedReplicas
-		d.note(NeedsReview, "The ScaledObject is paused at %s replicas (paused-replicas), so the draft has paused: true. That leaves the count as it is, but does not enforce it. Remove paused to resume scaling.", replicas)
+		d.pauseNote = d.note(NeedsReview, "The ScaledObject is paused at %s replicas (paused-replicas), so the draft has paused: true. That leaves the count as it is, but does not enforce it. Remove paused to resume scaling.", replicas)
 		if replicas == "0" && !d.scalesToZero() {
 			d.note(NeedsReview, "When its pause ends, KEDA raises a workload from 0 to its minimum. An AutoScaler leaves it stopped, so scale it to 1 when you resume.")
 		}
 	} else if keda.IsOn(annotations, keda.Paused) {
 		s.Paused, s.PauseReason = true, "the ScaledObject had "+keda.Paused
-		d.note(Remark, "The ScaledObject is paused, so the draft has paused: true. Remove it to resume scaling.")
+		d.pauseNote = d.note(Remark, "The ScaledObject is paused, so the draft has paused: true. Remove it to resume scaling.")
 	}
 	b := cmp.Or(s.Behavior, &v1alpha1.Behavior{})
 	disable := func(annotation, direction string, rules **v1alpha1.ScalingRules) {

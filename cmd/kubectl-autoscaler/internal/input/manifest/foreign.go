@@ -63,7 +63,7 @@ func (s *Source) readFound(set *Set, folder, path string) {
 		set.Skipped[path] = true
 		s.trackFile(set, path, text, true)
 		if isOfKind(text, s.isNoted) {
-			set.addNote(Position{File: path}, templateNote)
+			set.noteTemplate(Position{File: path})
 		}
 	case IsKustomization(path) && !fluxPattern.Match(text):
 		set.Kustomizations = append(set.Kustomizations, path)
@@ -127,14 +127,14 @@ func (s *Source) forgives(set *Set, c chunk, e ReadError) bool {
 	case !isOfKind(c.text, s.isNoted) && !isOfKind(c.text, s.IsOptional):
 	case templatePattern.Match(c.text):
 		if isOfKind(c.text, s.isNoted) {
-			set.addNote(Position{File: e.File, Line: c.line, Column: 1}, templateNote)
+			set.noteTemplate(Position{File: e.File, Line: c.line, Column: 1})
 		} else {
 			s.addTemplated(set, e.File, c)
 		}
 	case isOfKind(c.text, s.Ours):
 		return false
 	default:
-		set.addNote(e.Position, skippedNote+e.Message)
+		set.noteSkipped(e.Position, e.Message)
 	}
 	return true
 }

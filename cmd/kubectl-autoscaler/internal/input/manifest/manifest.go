@@ -77,6 +77,9 @@ type ReadError struct {
 	IsNotAnObject bool
 	// IsAdvice is true for a note that the user should see even if it is not known to involve an autoscaler.
 	IsAdvice bool
+	// isTemplate is true for the note about a template. whySkipped is the error behind a note about other skipped input.
+	isTemplate bool
+	whySkipped string
 }
 
 // Section is the text between two lines of ---. It has several objects if it is a list or a stream of JSON values.

@@ -2,6 +2,7 @@ package manifest
 
 import (
 	"bytes"
+	"cmp"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -140,8 +141,8 @@ func (s *Source) trackDocument(set *Set, file string, c chunk, before progress) 
 	switch {
 	case u.Cause == "":
 		return
-	case len(problems) > 0 && problems[0].Message != templateNote:
-		u.Position, u.Detail = problems[0].Position, strings.TrimPrefix(problems[0].Message, skippedNote)
+	case len(problems) > 0 && !problems[0].isTemplate:
+		u.Position, u.Detail = problems[0].Position, cmp.Or(problems[0].whySkipped, problems[0].Message)
 	case set.objects > before.objects && ownKindPattern.Match(c.text):
 		u.Detail = "its apiVersion does not have this kind"
 	}

@@ -57,12 +57,16 @@ func (set *Set) addOversized(at Position, message string) {
 	before := len(set.Errors) + len(set.Notes)
 	set.addError(at, message)
 	if len(set.Errors)+len(set.Notes) == before {
-		set.addNote(at, skippedNote+message)
+		set.noteSkipped(at, message)
 	}
 }
 
-func (set *Set) addNote(at Position, message string) {
-	set.Notes = append(set.Notes, ReadError{Position: at, Message: message})
+func (set *Set) noteSkipped(at Position, why string) {
+	set.Notes = append(set.Notes, ReadError{Position: at, Message: skippedNote + why, whySkipped: why})
+}
+
+func (set *Set) noteTemplate(at Position) {
+	set.Notes = append(set.Notes, ReadError{Position: at, Message: templateNote, isTemplate: true})
 }
 
 func (set *Set) addAdvice(at Position, message string) {
