@@ -61,6 +61,19 @@ func TestPredecessor(t *testing.T) {
 		h.syncGuard(false)
 	})
 
+	t.Run("is not an HPA that kubectl autoscale gives the same name", func(t *testing.T) {
+		h := newHarness(t)
+		h.deployment(6)
+		h.hold("guard", "web<hpa:web", "web=scaler")
+
+		output, err := h.kubectl(nil, "autoscale", "deployment/web", "--max=3")
+
+		require.Error(t, err, output)
+		assert.Contains(t, output, "AutoScaler scaler holds the replica count")
+		assert.NotContains(t, output, "stops scaling it now")
+		assert.NoError(t, h.as(deployer).Create(t.Context(), builders.HPA(h.namespace, "web", "web")), "a rollback")
+	})
+
 	t.Run("is the only HPA that is admitted, and only for its Deployment", func(t *testing.T) {
 		h := tookOver(t)
 		h.create(builders.Deployment(h.namespace, "api", 5), h.autoscalerNamed("api").Target("api").Obj())
