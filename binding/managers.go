@@ -30,11 +30,6 @@ import (
 // HPAKind is the kind of HorizontalPodAutoscalers.
 const HPAKind = "HorizontalPodAutoscaler"
 
-// notServedRetention is how long a kind counts as not installed after discovery did not find it. The
-// REST mapper is locked during each such request, so one for every claim would put all claims, and every
-// other lookup of a kind, in a single line.
-const notServedRetention = time.Second
-
 // Managers finds other replica managers: HorizontalPodAutoscalers and the registered kinds,
 // which need not be installed. Start fills the cache of the registered kinds.
 type Managers struct {
@@ -46,8 +41,6 @@ type Managers struct {
 	reported *lru.Cache
 	// departed has the last *ManagerError of each workload whose manager is gone.
 	departed *utilcache.LRUExpireCache
-	// notServed has the kinds that discovery has just not found.
-	notServed *utilcache.LRUExpireCache
 
 	mu        sync.RWMutex // guards what follows, and the state of the kinds
 	listeners []func(namespace, target string)
@@ -71,10 +64,7 @@ type ManagersOptions struct {
 // NewManagers compiles the registered kinds. The error has every mistake in them.
 func NewManagers(o ManagersOptions) (*Managers, error) {
 	o.Interval = cmp.Or(o.Interval, 10*time.Second)
-	m := &Managers{
-		options: o, reported: lru.New(1000),
-		departed: utilcache.NewLRUExpireCache(maxDepartures), notServed: utilcache.NewLRUExpireCache(len(o.Registered) + 1),
-	}
+	m := &Managers{options: o, reported: lru.New(1000), departed: utilcache.NewLRUExpireCache(maxDepartures)}
 	programs, err := compileManagers(o.Registered)
 	if err != nil {
 		return nil, err
@@ -115,14 +105,10 @@ type managerKind struct {
 // unless it is being deleted. Kinds without a synced cache are listed live.
 func (m *Managers) Find(ctx context.Context, namespace, target string) error {
 	return m.first(func(k *managerKind) (*ManagerError, error) {
-		cached, absent := m.syncedCache(k)
-		switch {
-		case absent:
-			return nil, nil
-		case cached == nil:
-			return m.findLive(ctx, k, namespace, target)
+		if cached, _ := m.syncedCache(k); cached != nil {
+			return k.findCached(ctx, cached, namespace, target)
 		}
-		return k.findCached(ctx, cached, namespace, target)
+		return m.findLive(ctx, k, namespace, target)
 	})
 }
 
@@ -158,8 +144,8 @@ func (k *managerKind) findCached(ctx context.Context, cached client.Reader, name
 	return found, nil
 }
 
-// FindLive does the same as Find without a cache. It may miss a kind that was installed within the last
-// second.
+// FindLive does the same as Find without a cache. It may miss a kind that was installed since Start last
+// checked.
 func (m *Managers) FindLive(ctx context.Context, namespace, target string) error {
 	return m.first(func(k *managerKind) (*ManagerError, error) { return m.findLive(ctx, k, namespace, target) })
 }
@@ -177,8 +163,10 @@ func (m *Managers) first(find func(*managerKind) (*ManagerError, error)) error {
 	return errors.Join(errs...)
 }
 
+// findLive skips a kind that is known to be absent. The REST mapper is locked while it looks for one, which would put
+// all claims, and every other lookup of a kind, in a single line.
 func (m *Managers) findLive(ctx context.Context, k *managerKind, namespace, target string) (*ManagerError, error) {
-	if _, known := m.notServed.Get(k); known {
+	if _, absent := m.syncedCache(k); absent {
 		return nil, nil
 	}
 	var found *ManagerError
@@ -211,9 +199,6 @@ func (m *Managers) eachLive(ctx context.Context, k *managerKind, namespace strin
 		}
 		return ctx.Err() // it may have cut the targets short
 	})
-	if meta.IsNoMatchError(err) {
-		m.notServed.Add(k, nil, notServedRetention)
-	}
 	if errors.Is(err, errStop) || apierrors.IsNotFound(err) || meta.IsNoMatchError(err) {
 		return nil
 	}

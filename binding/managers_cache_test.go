@@ -186,11 +186,12 @@ func TestOptionalKind(t *testing.T) {
 		before := api.discoveries.Load()
 		require.Eventually(t, func() bool { return api.discoveries.Load() > before+2 }, time.Minute, time.Millisecond)
 		require.NoError(t, m.Find(t.Context(), "shop", "web"))
-		require.ErrorIs(t, m.FindLive(t.Context(), "shop", "web"), errDiscovery)
+		require.ErrorIs(t, m.FindLive(t.Context(), "shop", "web"), errDiscovery, "for HPAs")
 
 		api.failDiscovery.Store(false)
 		awaitCache(t, m, true)
 		assert.ErrorContains(t, m.Find(t.Context(), "shop", "web"), "shop-scaler")
+		assert.ErrorContains(t, m.FindLive(t.Context(), "shop", "web"), "shop-scaler")
 	})
 	t.Run("has an empty cache once it is uninstalled", func(t *testing.T) {
 		var api kedaAPI

@@ -4,14 +4,11 @@ import (
 	"context"
 	"errors"
 	"testing"
-	"testing/synctest"
-	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -222,17 +219,13 @@ func TestFindLive(t *testing.T) {
 		m := newManagers(t, map[string]error{"RolloutList": forbidden})
 		assert.ErrorIs(t, m.FindLive(t.Context(), "shop", "web"), forbidden)
 	})
-	t.Run("asks for a kind that is not installed once per second", func(t *testing.T) {
-		synctest.Test(t, func(t *testing.T) {
-			failing := map[string]error{"ScaledObjectList": &meta.NoKindMatchError{}}
-			m := newManagers(t, failing, manager("ScaledObject", "a", "web"))
-			require.NoError(t, m.FindLive(t.Context(), "shop", "web"))
-			clear(failing)
-			require.NoError(t, m.FindLive(t.Context(), "shop", "web"))
+	t.Run("sends no request for a kind that is known to be absent", func(t *testing.T) {
+		m := newManagers(t, map[string]error{"ScaledObjectList": errDiscovery}, hpa("a", "worker"))
+		require.ErrorIs(t, m.FindLive(t.Context(), "shop", "web"), errDiscovery)
 
-			time.Sleep(notServedRetention + time.Millisecond) //nolint:forbidigo // synctest has a fake clock
+		m.kinds[0].absent = true
 
-			assert.ErrorAs(t, m.FindLive(t.Context(), "shop", "web"), new(*ManagerError))
-		})
+		assert.NoError(t, m.FindLive(t.Context(), "shop", "web"))
+		assert.ErrorContains(t, m.FindLive(t.Context(), "shop", "worker"), `HorizontalPodAutoscaler "a"`)
 	})
 }

@@ -85,9 +85,8 @@ func (o *Owner) confirm(ctx context.Context, f *count.Facts, contention *v1alpha
 		}
 		c.Zero = f.WhoseZero(recorded)
 	}
+	// The client gives each request a timeout. With a common one, a slow API server would never confirm a claim.
 	defer o.Locks.Lock(f.Target.BindingName())()
-	ctx, cancel := context.WithTimeout(ctx, claimDeadline)
-	defer cancel()
 	// The record comes first, because the confirmation changes the facts that it was derived from.
 	if err := o.recordBeforeConfirming(ctx, f, f.Record(f.Idle() || recorded.Binding.Idle, contention)); err != nil {
 		return err
@@ -129,8 +128,6 @@ var errCacheBehind = errors.New("the cache has yet to see the workload's count")
 // inheritedCount returns the count that the predecessor had set, even if a deploy has lowered it. The cache must have
 // seen that deploy, because after the takeover its 0 would be a stop.
 func (o *Owner) inheritedCount(ctx context.Context, f *count.Facts) (int32, error) {
-	ctx, cancel := context.WithTimeout(ctx, claimDeadline)
-	defer cancel()
 	live, err := WorkloadOf(ctx, o.Arbiter.Live, o.Kinds, f.Claim.Binding)
 	if err != nil {
 		return 0, err

@@ -1,7 +1,9 @@
 package owner
 
 import (
+	"context"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
@@ -27,6 +29,17 @@ func wasPaused(f *fixture) {
 func olderHolds(f *fixture) {
 	olderWaits(f)
 	f.binding.Spec.OwnerRef.Name, f.binding.Spec.OwnerUID = "older", "b"
+}
+
+// slowManagers takes a minute to list all kinds, and finds no replica manager.
+type slowManagers struct{}
+
+func (slowManagers) FindLive(ctx context.Context, _, _ string) error {
+	select {
+	case <-ctx.Done():
+	case <-time.After(time.Minute):
+	}
+	return ctx.Err()
 }
 
 func TestClaim(t *testing.T) {
@@ -96,6 +109,13 @@ func TestClaim(t *testing.T) {
 		require.NoError(t, err)
 		assert.Equal(t, 30*time.Second, wait)
 		assert.Nil(t, c.Ownership)
+	})
+	t.Run("confirms a claim however long its requests take together", func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
+			f := newFixture(t, pending)
+			f.Arbiter.Managers = slowManagers{}
+			assert.Equal(t, "5 Held closed", f.evaluate().summary())
+		})
 	})
 	t.Run("reports a binding that cannot be decoded", func(t *testing.T) {
 		f := newFixture(t, func(f *fixture) { fakeapi.MakeUndecodable(f.binding) })

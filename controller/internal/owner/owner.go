@@ -26,9 +26,6 @@ import (
 	"example.com/platform/autoscale-operator/controller/internal/lowered"
 )
 
-// claimDeadline bounds the requests that are made under a lock, except for the scale write itself.
-const claimDeadline = 15 * time.Second
-
 // Managers finds other replica managers of a workload, and returns a *binding.ManagerError if there is one.
 type Managers interface {
 	Find(ctx context.Context, namespace, target string) error

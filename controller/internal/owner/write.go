@@ -2,6 +2,7 @@ package owner
 
 import (
 	"context"
+	"time"
 
 	autoscalingv1 "k8s.io/api/autoscaling/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -15,6 +16,9 @@ import (
 	"example.com/platform/autoscale-operator/controller/internal/count"
 	"example.com/platform/autoscale-operator/controller/internal/target"
 )
+
+// checkDeadline bounds the live reads that precede a write of the count.
+const checkDeadline = 15 * time.Second
 
 // Scale writes a decided count if the facts of the decision are still true. Otherwise the decision is dropped, and
 // never applied to other facts. It also returns the claim, whose binding records a write of 0 beforehand.
@@ -61,7 +65,7 @@ func (s *State) attempted(replicas int32, err error) {
 
 // rehearse makes the live reads that precede a write. It does not replace them, because they have to follow the idle mark.
 func (o *Owner) rehearse(ctx context.Context, f *count.Facts) error {
-	ctx, cancel := context.WithTimeout(ctx, claimDeadline)
+	ctx, cancel := context.WithTimeout(ctx, checkDeadline)
 	defer cancel()
 	if _, err := o.unchangedScale(ctx, f); err != nil {
 		return err
@@ -73,7 +77,7 @@ func (o *Owner) rehearse(ctx context.Context, f *count.Facts) error {
 // UID and resourceVersion the API server checks. The ownership is verified after that read, because the next owner
 // may have written the count that was read.
 func (o *Owner) write(ctx context.Context, as binding.Ownership, kind workload.Kind, scale *autoscalingv1.Scale, replicas int32) count.Attempt {
-	verifying, cancelVerify := context.WithTimeout(ctx, claimDeadline)
+	verifying, cancelVerify := context.WithTimeout(ctx, checkDeadline)
 	defer cancelVerify()
 	if err := o.Arbiter.Verify(verifying, as); err != nil {
 		return count.Attempt{Err: err}
@@ -89,7 +93,7 @@ func (o *Owner) write(ctx context.Context, as binding.Ownership, kind workload.K
 // unchangedScale returns the workload's live scale if the AutoScaler's spec, the workload and its count
 // are those of the decision. The spec is read live too: the cache can show a person's count before their pause.
 func (o *Owner) unchangedScale(ctx context.Context, f *count.Facts) (*autoscalingv1.Scale, error) {
-	ctx, cancel := context.WithTimeout(ctx, claimDeadline)
+	ctx, cancel := context.WithTimeout(ctx, checkDeadline)
 	defer cancel()
 	var latest v1alpha1.AutoScaler
 	if err := o.Arbiter.Live.Get(ctx, client.ObjectKeyFromObject(f.AutoScaler), &latest); err != nil {

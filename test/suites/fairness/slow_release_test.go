@@ -26,14 +26,23 @@ import (
 )
 
 func TestSlowServer(t *testing.T) {
-	for services, delay := range map[int]time.Duration{20: 1500 * time.Millisecond, largeBurst: 300 * time.Millisecond} {
-		t.Run(fmt.Sprintf("takes %d AutoScalers while each request of the operator is %s late", services, delay), func(t *testing.T) {
+	for _, tc := range []struct {
+		services int
+		delay    time.Duration
+		// heldWithin is how long the claims may take once Helm is done.
+		heldWithin time.Duration
+	}{
+		{10, 1500 * time.Millisecond, time.Minute},
+		{20, 1500 * time.Millisecond, waitTimeout},
+		{largeBurst, 300 * time.Millisecond, waitTimeout},
+	} {
+		t.Run(fmt.Sprintf("takes %d AutoScalers while each request of the operator is %s late", tc.services, tc.delay), func(t *testing.T) {
 			var isSlow atomic.Bool
 			c := start(t, setup{defaultLimits: true, proxy: func(e *env.Env) string {
 				proxy := apiproxy.New(t, e.OperatorKubeconfig)
 				return proxy.Start(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 					if isSlow.Load() {
-						<-time.After(delay)
+						<-time.After(tc.delay)
 					}
 					proxy.Pass(w, r)
 				}))
@@ -41,12 +50,14 @@ func TestSlowServer(t *testing.T) {
 			c.awaitNewSeats()
 			isSlow.Store(true)
 
-			err := c.helm(c.fleet(services))
+			err := c.helm(c.fleet(tc.services))
 
 			require.NoError(t, err, "%d were stored", c.storedNames().Len())
-			// Confirming a claim takes a request for each kind of replica manager, which is too much for such a server.
-			isSlow.Store(false)
-			c.awaitOwners(services)
+			installed := time.Now()
+			c.awaitOwners(tc.services)
+			took := time.Since(installed)
+			t.Logf("all were held after %.0f s", took.Seconds())
+			assert.LessOrEqual(t, took, tc.heldWithin)
 			c.assertUnharmed()
 		})
 	}
