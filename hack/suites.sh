@@ -116,7 +116,7 @@ suite() {
 	bench-burst) ## The decision lag while many AutoScalers are created at once. BURST=10000
 		benchmark perf TestBurst ;;
 	bench-deploy) ## A service account's burst, compared with HPAs, with and without retries, and on a starved server. SERVICES=200 ROUNDS=5
-		benchmark fairness 'TestDeployCost|TestClientWithoutRetries|TestStarvedServer|TestExhaustedRetries' ;;
+		benchmark fairness 'TestDeployCost|TestCostlyBurstDelay|TestClientWithoutRetries|TestStarvedServer|TestExhaustedRetries' ;;
 	bench-pods) ## Scaling on CPU, compared with the HPA controller. WORKLOADS=2000, a multiple of 20
 		benchmark perf TestPods ;;
 	bench-start) ## Memory at a start and at a change of leader. START_WORKLOADS=3200, a multiple of 20; APISERVER=path

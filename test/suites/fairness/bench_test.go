@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -23,6 +24,9 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"example.com/platform/autoscale-operator/test/env"
+	"example.com/platform/autoscale-operator/test/env/binaries"
+	"example.com/platform/autoscale-operator/test/env/process"
 	"example.com/platform/autoscale-operator/test/env/release"
 )
 
@@ -68,6 +72,30 @@ func TestDeployCost(t *testing.T) {
 	}
 	require.NoError(t, table.Flush())
 	t.Logf("%d services, small limits:\n%s", services, report.String())
+}
+
+// TestCostlyBurstDelay checks that these bursts delay other service accounts no more than a deploy does.
+func TestCostlyBurstDelay(t *testing.T) {
+	var report strings.Builder
+	table := tabwriter.NewWriter(&report, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(table, "burst\tfailed\tslowest read of an administrator s\tof a service account s\tstalls")
+	for range fromEnv(t, "ROUNDS", defaultRounds) {
+		for _, burst := range costlyBursts {
+			t.Run(burst.name, func(t *testing.T) {
+				c := start(t, setup{})
+				burst.prepare(c)
+				admin, account := c.keepReading(c.Config), c.keepReading(c.ServiceAccount(t, "reader").Config)
+				c.awaitNewSeats()
+				failed := burst.send(c)
+				exempt, queued := admin(), account()
+				fmt.Fprintf(table, "%s\t%d\t%.1f\t%.1f\t%d\n", burst.name, len(failed), exempt.Seconds(), queued.Seconds(), c.stalls())
+				c.assertUnharmed()
+				assert.LessOrEqual(t, queued, exempt+maxExtraWait, "the slowest read of another service account")
+			})
+		}
+	}
+	require.NoError(t, table.Flush())
+	t.Logf("%d requests, small limits:\n%s", largeBurst, report.String())
 }
 
 // keepReading reads an object until the result is called, which returns the time of the slowest read.
@@ -131,18 +159,26 @@ func TestClientWithoutRetries(t *testing.T) {
 }
 
 // TestStarvedServer installs a burst with small limits, while the API server's process runs a fifth of the time.
-// What gets through depends on the machine, so it is compared with 0.7.0.
+// What gets through depends on the machine, so it is compared with 0.7.0. The case with other controllers only
+// reports what happens when they compete for the server too.
 func TestStarvedServer(t *testing.T) {
-	const previous, current = "0.7.0", "this one"
+	const previous, current, busy = "0.7.0", "this one", "with other controllers"
 	var report strings.Builder
 	table := tabwriter.NewWriter(&report, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(table, "operator\tstored\ttook s\texits")
-	binaries := map[string]string{previous: baseline.Build(t, "manager")}
 	stored := map[string]int{}
 	for range fromEnv(t, "ROUNDS", defaultRounds) {
-		for _, version := range []string{previous, current} {
+		for _, version := range []string{previous, current, busy} {
 			t.Run(version, func(t *testing.T) {
-				c := start(t, setup{binary: binaries[version]})
+				// A replica that has exited may fail to start while the server is starved.
+				s := setup{controllers: version == busy, proxy: func(e *env.Env) string { return e.OperatorKubeconfig }}
+				if version == previous {
+					s.binary = baseline.Build(t, "manager")
+				}
+				c := start(t, s)
+				if version == busy {
+					c.startCertManager()
+				}
 				c.awaitNewSeats()
 				relent := c.starve(100*time.Millisecond, 400*time.Millisecond)
 				began := time.Now()
@@ -152,12 +188,36 @@ func TestStarvedServer(t *testing.T) {
 				n := c.storedNames().Len()
 				stored[version] += n
 				fmt.Fprintf(table, "%s\t%d\t%.1f\t%d\n", version, n, took.Seconds(), c.exits())
+
+				// Whatever was lost, deploying again completes the release once the server has recovered.
+				require.EventuallyWithT(t, func(ct *assert.CollectT) { assert.NoError(ct, c.helm(c.fleet(largeBurst))) }, waitTimeout, time.Second)
+				c.awaitOwners(largeBurst)
 			})
 		}
 	}
 	require.NoError(t, table.Flush())
 	t.Logf("%d services, small limits:\n%s", largeBurst, report.String())
 	assert.GreaterOrEqual(t, stored[current], stored[previous], "stored AutoScalers")
+}
+
+// startCertManager runs cert-manager's controllers as a service account, which shares the operator's priority level.
+func (c *cluster) startCertManager() {
+	c.Helper()
+	sources, err := binaries.SourceDir(c.Context(), binaries.CertManager)
+	require.NoError(c, err)
+	crds := "--filename=" + filepath.Join(sources, "deploy", "crds")
+	for _, args := range [][]string{{"apply", "--server-side", crds}, {"wait", "--for=condition=Established", crds}} {
+		output, err := c.Kubectl(c, args...).CombinedOutput()
+		require.NoError(c, err, "%s", output)
+	}
+	tools, err := binaries.Build(c.Context(), os.Stderr, binaries.CertManager)
+	require.NoError(c, err)
+	certManager, err := process.Start(c.Context(), process.Spec{
+		Name: "certmanager", Dir: c.TempDir(), Path: tools.Path(binaries.CertManager),
+		Args: []string{"--kubeconfig=" + c.ServiceAccount(c, "cert-manager").Kubeconfig},
+	})
+	require.NoError(c, err)
+	c.Cleanup(func() { assert.NoError(c, certManager.Stop()) })
 }
 
 // starve stops and continues the API server's process in turn, until the result is called.

@@ -47,6 +47,8 @@ type setup struct {
 	// pinned keeps the priority level from growing.
 	pinned   bool
 	replicas int
+	// controllers runs those of Kubernetes, which create the ReplicaSets and pods of a fleet.
+	controllers bool
 	// config is added to the operator's configuration.
 	config string
 	// binary replaces the checkout's operator.
@@ -70,6 +72,9 @@ func start(t *testing.T, s setup) *cluster {
 	options := []env.Option{env.Own(), env.Webhooks(), env.Guard(), env.NoAuditLog()}
 	if !s.defaultLimits {
 		options = append(options, env.SmallLimits())
+	}
+	if s.controllers {
+		options = append(options, env.Controllers())
 	}
 	e := env.New(t, options...)
 	c := &cluster{T: t, Env: e, namespace: e.Namespace(t), deployer: e.ServiceAccount(t, "deployer"), metrics: fixture.NewMetricServer(t)}
