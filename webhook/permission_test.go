@@ -35,6 +35,8 @@ func (a *authorizer) Create(_ context.Context, r *authorizationv1.SubjectAccessR
 func TestATakeOverNeedsThePermissionWhereThePlatformAsksForIt(t *testing.T) {
 	forgotten := freeBinding("gone")
 	forgotten.Status.Transitions = nil
+	confirmed := bindingOf("first")
+	confirmed.Spec.TargetUID = "web"
 	refused := bindingOf("new")
 	refused.Spec.Epoch, refused.Status.Epoch, refused.Status.Phase = 2, 2, v1alpha1.PhasePending
 	refused.Status.Transitions = []v1alpha1.BindingTransition{
@@ -55,13 +57,10 @@ func TestATakeOverNeedsThePermissionWhereThePlatformAsksForIt(t *testing.T) {
 		"a line behind another":                       {[]client.Object{stored("first", 60)}, v1alpha1.ClaimWait, `is awaited by AutoScaler "first"`},
 		"a line behind the holder":                    {[]client.Object{stored("first", 60), bindingOf("first")}, v1alpha1.ClaimWait, `is or was held by AutoScaler "first"`},
 		"a line behind an HPA and a holder": {
-			[]client.Object{stored("first", 60), bindingOf("first"), builders.HPA("ns", "old", "web")}, v1alpha1.ClaimWait, `is or was held by AutoScaler "first"`,
+			[]client.Object{stored("first", 60), confirmed, builders.HPA("ns", "old", "web")}, v1alpha1.ClaimWait, `is or was held by AutoScaler "first"`,
 		},
 		"a line behind an HPA, after another": {
 			[]client.Object{freeBinding("gone"), builders.HPA("ns", "old", "web")}, v1alpha1.ClaimWait, `is or was held by AutoScaler "gone"`,
-		},
-		"a line behind an HPA and a waiter": {
-			[]client.Object{stored("first", 60), builders.HPA("ns", "old", "web")}, v1alpha1.ClaimWait, `is awaited by AutoScaler "first"`,
 		},
 		"a line behind an HPA alone":           {[]client.Object{builders.HPA("ns", "old", "web")}, v1alpha1.ClaimWait, ""},
 		"a held binding, and refused for that": {[]client.Object{stored("first", 60), bindingOf("first")}, v1alpha1.ClaimReject, ""},
@@ -93,6 +92,21 @@ func TestATakeOverNeedsThePermissionWhereThePlatformAsksForIt(t *testing.T) {
 			assert.NoError(t, err)
 		})
 	}
+
+	t.Run("a line behind an HPA and a waiter, which the permission does not open", func(t *testing.T) {
+		objects := []client.Object{profile(), stored("first", 60), builders.HPA("ns", "old", "web")}
+		v := validator(t, store(t, objects...), store(t, objects...))
+		a := builders.MakeAutoScaler("ns", "new").UID("new").ClaimPolicy(v1alpha1.ClaimWait).Obj()
+
+		v.Access = &authorizer{}
+		_, err := v.ValidateCreate(request(t), a)
+		require.ErrorContains(t, err, `is awaited by AutoScaler "first"`)
+
+		v.Access = &authorizer{allow: true}
+		_, err = v.ValidateCreate(request(t), a)
+		require.ErrorContains(t, err, `AutoScaler "first" already waits`)
+		assert.NotContains(t, err.Error(), "needs the verb")
+	})
 }
 
 func TestTheAuthorizerIsToldWhoAsks(t *testing.T) {

@@ -18,6 +18,9 @@ const (
 	warnWaitsBecause = "spec.claimPolicy: this AutoScaler waits, because %s [waits-for-owner]"
 	warnDryRun       = "spec.dryRun: %s; this AutoScaler only recommends [dry-run]"
 	warnStopsScaling = "spec.dryRun: this AutoScaler stops scaling %s; to keep it scaling, remove dryRun from the manifest [stops-scaling]"
+
+	warnWaiterTakesOver = "spec.dryRun: this AutoScaler stops scaling %s, and the waiting AutoScaler %q takes over; " +
+		"to prevent that, remove the waiter first, or remove dryRun from the manifest [stops-scaling]"
 )
 
 // Warnings whose text comes from another package.

@@ -79,7 +79,8 @@ var exemptions = map[string][]string{
 
 	// A case cannot express these.
 	"only for an update": {
-		"this AutoScaler stops scaling",
+		"to keep it scaling, remove dryRun",
+		"and the waiting AutoScaler",
 		"can no longer use this profile",
 	},
 	"only while several claims are pending": {

@@ -8,8 +8,10 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/test/env/builders"
 )
 
 // testRejections follows the advice that a deploy's rejection or warning gives, and the manual's for a rollback.
@@ -22,6 +24,8 @@ func testRejections(bed *testbed) {
 		"a new HPA is rolled back with Wait":         rollBackWithWait(replaceWithHPA),
 		"a rename is rolled back without Wait":       rollBackWithoutWait(renameWithWait, "autoscaler renamed"),
 		"a new HPA is rolled back without Wait":      rollBackWithoutWait(replaceWithHPA, "hpa "+workload),
+		"a rename follows a stranger's removal":      renameWhileStrangerWaits,
+		"a rollback follows a stranger's removal":    rollBackWhileStrangerWaits,
 		"a new worker starts by ignoring its 0":      startByIgnoringZero,
 		"a new worker starts when it is scaled to 1": startByScaling,
 	} {
@@ -135,6 +139,43 @@ func rollBackWithoutWait(replace func(*service), successor string) func(*service
 
 		s.assertScales()
 	}
+}
+
+// deployPastStranger leaves another team's AutoScaler waiting, whose maximum would cut the count. The release is
+// rejected until that one is gone.
+func (s *service) deployPastStranger(r release) {
+	s.Helper()
+	stranger := builders.MakeAutoScaler(s.namespace, "stranger").Target(workload).Bounds(1, lower).
+		Metric("load", profile, "1").ClaimPolicy(v1alpha1.ClaimWait).Obj()
+	require.NoError(s, s.bed.Client.Create(s.Context(), stranger))
+	s.await("the operator has seen the stranger", func() bool {
+		return s.bed.Client.Get(s.Context(), client.ObjectKeyFromObject(stranger), stranger) == nil && len(stranger.Status.Conditions) > 0
+	})
+
+	require.ErrorContains(s, s.tryDeploy(r), `AutoScaler "stranger" already waits`)
+
+	s.assertSteady(demanded)
+	require.NoError(s, s.bed.Client.Delete(s.Context(), stranger))
+	s.deploy(r)
+}
+
+func renameWhileStrangerWaits(s *service) {
+	s.begin(scaling, autoscaled())
+
+	s.deployPastStranger(rename.next(autoscaled()))
+
+	s.assertScales()
+}
+
+func rollBackWhileStrangerWaits(s *service) {
+	first := autoscaled()
+	s.begin(scaling, first)
+	renameWithWait(s)
+	first.rollback = true
+
+	s.deployPastStranger(first)
+
+	s.assertScales()
 }
 
 // deployStoppedWorker deploys a worker with 0 replicas, for which jobs are waiting. The workload comes first, because

@@ -27,7 +27,7 @@ const (
 	// refusedPending means that the named AutoScaler has an unconfirmed claim. This applies until the
 	// grace period ends, even if that AutoScaler no longer exists.
 	refusedPending verb = "refused, pending"
-	// refusedInLine means that the named AutoScaler was created earlier.
+	// refusedInLine means that the named AutoScaler was created earlier, or already waits.
 	refusedInLine verb = "refused, in line"
 	// refusedByHPA means that an HPA targets the workload.
 	refusedByHPA verb = "refused, HPA"

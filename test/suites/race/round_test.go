@@ -47,6 +47,7 @@ const (
 	admitted      outcome = "admitted"
 	refusedHeld   outcome = "refused: held"
 	refusedLine   outcome = "refused: in line"
+	refusedWaiter outcome = "refused: another waits"
 	refusedForHPA outcome = "refused: HPA"
 	nameTaken     outcome = "name taken"
 	// unavailable means that the webhook call failed and nothing was stored.
@@ -90,14 +91,14 @@ func (r *round) autoscaler(c *candidate, key types.NamespacedName) *v1alpha1.Aut
 }
 
 // create creates an AutoScaler, retrying while admission is unavailable.
-func (r *round) create(c *candidate, key types.NamespacedName, change ...func(*v1alpha1.AutoScaler)) (outcome, error) {
-	made := r.autoscaler(c, key)
-	for _, f := range change {
-		f(made)
-	}
+func (r *round) create(c *candidate, key types.NamespacedName) (outcome, error) {
+	return r.createAs(r.deployer, c, key, r.autoscaler(c, key))
+}
+
+func (r *round) createAs(user client.Writer, c *candidate, key types.NamespacedName, made *v1alpha1.AutoScaler) (outcome, error) {
 	return r.retry(func() (outcome, error) {
 		a, call := made.DeepCopy(), r.recorder.now()
-		result, err := r.classify(key, call, r.deployer.Create(r.ctx, a))
+		result, err := r.classify(key, call, user.Create(r.ctx, a))
 		if result == admitted {
 			r.recorder.setUID(c, a.UID)
 			r.recorder.recordOp(key, call, c.label, op{verb: stored, waits: waits(a)})
@@ -160,6 +161,7 @@ var (
 	ownerPattern   = regexp.MustCompile(`AutoScaler "([^"]+)" already scales`)
 	pendingPattern = regexp.MustCompile(`AutoScaler "([^"]+)" is being created`)
 	earlierPattern = regexp.MustCompile(`AutoScaler "([^"]+)" was created earlier`)
+	waiterPattern  = regexp.MustCompile(`AutoScaler "([^"]+)" already waits`)
 	hpaPattern     = regexp.MustCompile(`HorizontalPodAutoscaler "([^"]+)" already scales`)
 )
 
@@ -179,6 +181,7 @@ func (r *round) classify(key types.NamespacedName, call int64, err error) (outco
 		verb    verb
 	}{
 		{ownerPattern, refusedHeld, refused}, {pendingPattern, refusedHeld, refusedPending}, {earlierPattern, refusedLine, refusedInLine}, {hpaPattern, refusedForHPA, refusedByHPA},
+		{waiterPattern, refusedWaiter, refusedInLine},
 	} {
 		if m := refusal.pattern.FindStringSubmatch(err.Error()); m != nil && (apierrors.IsInvalid(err) || apierrors.IsForbidden(err)) {
 			r.recorder.recordOp(key, call, "", op{verb: refusal.verb, name: m[1]})
