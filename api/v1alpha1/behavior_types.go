@@ -210,7 +210,8 @@ type Schedule struct {
 	// +required
 	Start string `json:"start"`
 
-	// durationSeconds is how long the schedule stays active, 60 to 604800 (7 days).
+	// durationSeconds is how long the schedule stays active, 60 to 604800 (7 days). When the clocks go back,
+	// it lasts that much longer.
 	// +kubebuilder:validation:Minimum=60
 	// +kubebuilder:validation:Maximum=604800
 	// +required
