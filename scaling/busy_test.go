@@ -276,6 +276,19 @@ func removedBy(set *scaling.PodSet, words, marked []string, replicas int32) []st
 	return names
 }
 
+// requireMarksSpareNoJob checks that a scale-down without a wait loses as many jobs with marks as without them.
+func requireMarksSpareNoJob(t *testing.T, words []string, replicas int32) {
+	t.Helper()
+	l := newLoop(withJobs(perReplica100(scaling.Behavior{})), int32(len(words))) //nolint:gosec // a few pods
+	l.policy.MaxBusyWait = 0
+	d := l.work(0, replicas, strings.Join(words, " "))
+	lost := func(marked []string) int {
+		removed := removedBy(l.pods, words, marked, replicas)
+		return len(slices.DeleteFunc(removed, func(name string) bool { return !slices.Contains(d.Busy.Pods, name) }))
+	}
+	require.Equal(t, lost(d.Busy.ToMark), lost(nil), "%v toward %d", words, replicas)
+}
+
 func TestSpareBusyPodsProperties(t *testing.T) {
 	idle, busy := []string{"0", "0", "0", "0m", "0u", "?p", "?n", "?c"}, []string{"1", "2", "1m", "1u", "1n", "?"}
 	random := rand.New(rand.NewPCG(39, 8))
@@ -305,7 +318,14 @@ func TestSpareBusyPodsProperties(t *testing.T) {
 		if len(removed) > 0 {
 			shrunk++
 		}
-		if d.Replicas > needed {
+		if d.Busy.LacksMarks {
+			require.Equal(t, scaling.OrderByReadiness, order, about)
+			l.run(poll, poll+busyWait, valid(100*float64(needed)), jobs)
+			require.Equal(t, d.Replicas, l.current, "the wait goes on: %s", about)
+		} else if d.Replicas > needed {
+			if order == scaling.OrderByReadiness {
+				requireMarksSpareNoJob(t, words, needed)
+			}
 			l.run(poll, poll+busyWait, valid(100*float64(needed)), jobs)
 			require.Equal(t, needed, l.current, "the wait ends: %s", about)
 		}

@@ -46,10 +46,16 @@ func (w *BusyWait) prepare(p *Policy, o *Observation) {
 }
 
 // waitForBusyPods raises the count to the pods that have to be kept, unless the wait for them is over.
+// Where marks would have removed another pod and started the wait again, its time does not run.
 func (d *Decision) waitForBusyPods(kept int32, p *Policy, now time.Time, m *Memory) {
 	wait := &m.BusyWait
-	wait.Since = cmp.Or(wait.Since, now)
-	deadline := wait.Since.Add(p.MaxBusyWait)
+	var deadline time.Time
+	if d.Busy.LacksMarks {
+		wait.end()
+	} else {
+		wait.Since = cmp.Or(wait.Since, now)
+		deadline = wait.Since.Add(p.MaxBusyWait)
+	}
 	if kept > p.MaxReplicas {
 		wait.AboveMaxSince = cmp.Or(wait.AboveMaxSince, now)
 		if end := wait.AboveMaxSince.Add(p.MaxBusyWait); now.Before(end) {
@@ -61,7 +67,7 @@ func (d *Decision) waitForBusyPods(kept int32, p *Policy, now time.Time, m *Memo
 	if kept <= d.Replicas {
 		return
 	}
-	if now.Before(deadline) {
+	if deadline.IsZero() || now.Before(deadline) {
 		wait.Expired, wait.Goal = false, 0 // MaxBusyWait may have been raised.
 	} else {
 		if !wait.Expired || p.MaxBusyWait == 0 {

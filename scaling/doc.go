@@ -93,7 +93,9 @@
 //	replicas     = max(replicas, min(kept, current)) until the scale-down has waited for
 //	               MaxBusyWait. Each removal before that      busywait.go
 //	               starts the wait again, but kept is at most
-//	               the maximum once it has held the count above that for MaxBusyWait
+//	               the maximum once it has held the count above that for MaxBusyWait.
+//	               The wait also starts again for as long as only the lack of marks
+//	               keeps a less busy pod from going first
 //
 // A count of 0 that is not [Observation.Idle] is a person's, and is never changed.
 //

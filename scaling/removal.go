@@ -20,7 +20,12 @@ const (
 	// OrderWithinRevisions is that of a rollout: marks choose within each ReplicaSet, but it is unknown how
 	// many pods each of them loses.
 	OrderWithinRevisions
+	// OrderUnmarkedRevisions is that of a rollout whose pods cannot be marked.
+	OrderUnmarkedRevisions
 )
+
+// IsSplit reports whether a scale-down is split among several ReplicaSets.
+func (o RemovalOrder) IsSplit() bool { return o == OrderWithinRevisions || o == OrderUnmarkedRevisions }
 
 // Mark says whether a pod is marked to go first.
 type Mark uint8
@@ -94,12 +99,39 @@ func (s *PodSet) kept(workers []worker, current int32, orderBroken bool) int32 {
 		return current
 	case firstBusy < 0:
 		return 0
-	case s.Order == OrderUnknown, s.Order == OrderWithinRevisions, orderBroken:
+	case s.Order == OrderUnknown, s.Order.IsSplit(), orderBroken:
 		return current
 	case s.Order == OrderByOrdinal:
 		return s.keptOrdinals(workers)
 	}
 	return int32(len(workers) - firstBusy) //nolint:gosec // a number of pods
+}
+
+// lacksMarks reports whether, for lack of marks, a scale-down to a count may remove one of the sorted workers
+// instead of a less busy one.
+func (s *PodSet) lacksMarks(workers []worker, replicas int32) bool {
+	var atRisk []worker
+	switch s.Order {
+	case OrderByReadiness:
+		atRisk = workers[:max(0, len(workers)-int(replicas))]
+	case OrderUnmarkedRevisions:
+		atRisk = workers
+	default:
+		return false
+	}
+	// Marks choose only among the equally ready pods of one ReplicaSet.
+	type peers struct {
+		controller string
+		readiness  int
+	}
+	leastBusy := map[peers]workState{}
+	for _, w := range workers {
+		group := peers{w.Controller, w.readinessRank()}
+		if state, found := leastBusy[group]; !found || w.state < state {
+			leastBusy[group] = w.state
+		}
+	}
+	return slices.ContainsFunc(atRisk, func(w worker) bool { return w.state > leastBusy[peers{w.Controller, w.readinessRank()}] })
 }
 
 // keptOrdinals ignores a pod beyond the last ordinal, which goes whatever the count is.

@@ -10,7 +10,7 @@ import (
 
 // Warnings about sparing busy pods.
 const (
-	warnNoMarks = "spec.metrics: with a busyThreshold, this workload shrinks only while none of its pods is busy, or after maxBusyWaitSeconds; " +
+	warnNoMarks = "spec.metrics: with a busyThreshold, this workload shrinks only while none of its pods is busy; " +
 		"to let the other pods go first, ask the platform's administrator to set config.markPods in the chart's values [unmarked-pods]"
 	warnKindWithoutOrder = "spec.metrics: the operator cannot choose which pods a %s removes, so with a busyThreshold it shrinks only " +
 		"while none of its pods is busy, or after maxBusyWaitSeconds [no-removal-order]"

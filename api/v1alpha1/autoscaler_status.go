@@ -106,7 +106,8 @@ type BusyStatus struct {
 	// this wait, but a pause does.
 	// +optional
 	AboveMaxSince *metav1.Time `json:"aboveMaxSince,omitempty"`
-	// deadline is when busy pods are removed at the latest. It is set while they hold up a scale-down.
+	// deadline is when busy pods are removed at the latest. It is set while they hold up a scale-down,
+	// unless that is only because pods cannot be marked.
 	// +optional
 	Deadline *metav1.Time `json:"deadline,omitempty"`
 	// expiredDownTo is the count that was desired when the deadline passed. The steps down to it do not wait again.

@@ -384,8 +384,8 @@ spec:
               maxBusyWaitSeconds:
                 description: |-
                   maxBusyWaitSeconds is how long a scale-down waits for busy pods before it removes them, 0 to 172800
-                  (48 hours). With 0, busy pods still go last, but a scale-down never waits. It needs a metric with a
-                  busyThreshold. Defaults to 7200.
+                  (48 hours). The time does not run while only the lack of config.markPods keeps an idle pod from going
+                  first. With 0, a scale-down never waits. It needs a metric with a busyThreshold. Defaults to 7200.
                 format: int32
                 maximum: 172800
                 minimum: 0
@@ -1352,8 +1352,9 @@ spec:
                     wins.
                   properties:
                     durationSeconds:
-                      description: durationSeconds is how long the schedule stays
-                        active, 60 to 604800 (7 days).
+                      description: |-
+                        durationSeconds is how long the schedule stays active, 60 to 604800 (7 days). When the clocks go back,
+                        it lasts that much longer.
                       format: int32
                       maximum: 604800
                       minimum: 60
@@ -1503,8 +1504,9 @@ spec:
                     format: int32
                     type: integer
                   deadline:
-                    description: deadline is when busy pods are removed at the latest.
-                      It is set while they hold up a scale-down.
+                    description: |-
+                      deadline is when busy pods are removed at the latest. It is set while they hold up a scale-down,
+                      unless that is only because pods cannot be marked.
                     format: date-time
                     type: string
                   expiredDownTo:

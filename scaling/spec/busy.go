@@ -102,7 +102,7 @@ func BusyStatus(d *scaling.BusyDecision, wait scaling.BusyWait) *v1alpha1.BusySt
 	if wait.Expired {
 		s.ExpiredDownTo = new(wait.Goal)
 	}
-	if s.WaitingSince != nil { // a removal has just ended the wait otherwise
+	if s.WaitingSince != nil || d.LacksMarks { // a removal has just ended the wait otherwise
 		s.Deadline = storedTime(d.Deadline)
 	}
 	return s

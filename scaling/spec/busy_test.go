@@ -46,3 +46,12 @@ func TestBusyThreshold(t *testing.T) {
 		}
 	})
 }
+
+func TestBusyStatus(t *testing.T) {
+	t.Run("has the deadline of a lowered maximum while marks are lacking", func(t *testing.T) {
+		noon := time.Date(2026, 3, 2, 12, 0, 0, 0, time.UTC)
+		s := BusyStatus(&scaling.BusyDecision{LacksMarks: true, Deadline: noon.Add(time.Hour)}, scaling.BusyWait{AboveMaxSince: noon})
+		require.NotNil(t, s.Deadline)
+		assert.Equal(t, noon.Add(time.Hour), s.Deadline.Time)
+	})
+}

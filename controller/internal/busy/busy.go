@@ -78,7 +78,7 @@ func (p *Protector) Order(ctx context.Context, s *State, f *count.Facts, pods []
 	case set.Order == scaling.OrderByMarks && isRollingOut(f, set.Pods):
 		set.Order, obstacle = scaling.OrderWithinRevisions, rolloutObstacle
 	case set.Order == scaling.OrderByReadiness && isRollingOut(f, set.Pods):
-		set.Order, obstacle = scaling.OrderUnknown, rolloutObstacle
+		set.Order, obstacle = scaling.OrderUnmarkedRevisions, rolloutObstacle+"; "+obstacle
 	}
 	return Pods{Set: set, Obstacle: obstacle}
 }

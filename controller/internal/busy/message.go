@@ -22,7 +22,11 @@ func WaitMessage(d *scaling.BusyDecision, wait scaling.BusyWait, pods Pods, paus
 	if len(d.Pods) > 0 {
 		text += " for busy pods"
 	}
-	if !paused {
+	switch {
+	case paused:
+	case d.Deadline.IsZero():
+		text += ", with no deadline"
+	default:
 		text += fmt.Sprintf(", until %s at the latest", d.Deadline.UTC().Format(time.RFC3339))
 	}
 	if len(d.Pods) > 0 {

@@ -32,4 +32,9 @@ func TestWaitMessage(t *testing.T) {
 			assert.Equal(t, "the scale-down waits"+tc.want, WaitMessage(d, scaling.BusyWait{}, Pods{Set: set}, tc.paused))
 		})
 	}
+	t.Run("names the obstacle of a wait without a deadline", func(t *testing.T) {
+		pods := Pods{Set: &scaling.PodSet{Order: scaling.OrderByReadiness}, Obstacle: "set config.markPods"}
+		message := WaitMessage(&scaling.BusyDecision{Pods: []string{"a"}, LacksMarks: true}, scaling.BusyWait{}, pods, false)
+		assert.Equal(t, "the scale-down waits for busy pods, with no deadline: a; set config.markPods", message)
+	})
 }

@@ -40,7 +40,7 @@ func (s *State) WriteSent(f *count.Facts, pods Pods, d *scaling.Decision) {
 		s.sentRemoval = &removal{
 			Count: count.Count{Target: f.Target.UID, Replicas: d.Replicas, At: f.Now},
 			busy:  slices.Clone(d.Busy.Pods), cause: d.Busy.Cause, obstacle: pods.Obstacle,
-			split: pods.Obstacle == rolloutObstacle, queued: pods.Set.OneAtATime && d.Busy.Cause != "",
+			split: pods.Set.Order.IsSplit(), queued: pods.Set.OneAtATime && d.Busy.Cause != "",
 		}
 	}
 }

@@ -141,6 +141,8 @@ func followsLoad(was, now *metav1.Condition) bool {
 		return *was == *now // the message names the cause
 	case now.Reason == scaling.RuleSomeMetricsInvalid && was.Reason != now.Reason:
 		return false // unlike the limit before it, this one does not end by itself
+	case now.Reason == scaling.RuleWaitingForBusyPods && was.Reason != now.Reason:
+		return false // without a deadline, nothing else in the status shows the wait
 	case now.Type == v1alpha1.ConditionScalingEffective && now.Status == metav1.ConditionTrue:
 		return true // the end of a problem can wait, so that one that comes and goes causes few writes
 	}

@@ -44,6 +44,9 @@ func TestAStatusIsWrittenWhenItSaysSomethingNew(t *testing.T) {
 		"a failed metric that begins to hold the count": {time.Second, func(s *v1alpha1.AutoScalerStatus) {
 			s.Conditions[0] = metav1.Condition{Type: v1alpha1.ConditionScalingLimited, Status: "True", Reason: scaling.RuleSomeMetricsInvalid}
 		}, true},
+		"a wait for busy pods without a deadline": {time.Second, func(s *v1alpha1.AutoScalerStatus) {
+			s.Conditions[0] = metav1.Condition{Type: v1alpha1.ConditionScalingLimited, Status: "True", Reason: scaling.RuleWaitingForBusyPods}
+		}, true},
 		"another load, long after a write": {5 * time.Minute, func(s *v1alpha1.AutoScalerStatus) {
 			s.RecommendedReplicas = ptr.To[int32](8)
 		}, true},

@@ -1,4 +1,4 @@
-# warn: spec.metrics: with a busyThreshold, this workload shrinks only while none of its pods is busy, … [unmarked-pods]
+# warn: spec.metrics: with a busyThreshold, this workload shrinks only while none of its pods is busy; … [unmarked-pods]
 # warn: spec.targetRef.name: spec.replicas of Deployment "web" was last set by corpus; if your manifest sets this field, remove it as docs/tasks/remove-replicas.md describes [other-writer]
 # warn: spec.maxReplicas: Deployment "web" has 30 replicas and will be scaled down to 20 by the usual steps, while all metrics are valid, but busy pods can delay that by up to 7200 s (maxBusyWaitSeconds); to do it now, run this only after the deploy, and only if running jobs may be lost: kubectl autoscaler pause web --replicas 20 --for 2m -n … [above-maximum-while-busy]
 apiVersion: apps/v1

@@ -2,7 +2,7 @@
 # warn: spec.metrics[1].busyThreshold: 200Mi is read as a percentage of the request, so no pod counts as busy; write a percentage, such as 20 [busy-threshold-unit]
 # warn: spec.metrics[2].busyThreshold: is 20 cores, so hardly any pod counts as busy; without a Utilization target, write an amount such as 200m [busy-threshold-unit]
 # warn: spec.metrics[3].busyThreshold: is 20 bytes, so every pod counts as busy; without a Utilization target, write an amount such as 200Mi [busy-threshold-unit]
-# warn: spec.metrics: with a busyThreshold, this workload shrinks only while none of its pods is busy, … [unmarked-pods]
+# warn: spec.metrics: with a busyThreshold, this workload shrinks only while none of its pods is busy; … [unmarked-pods]
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -131,7 +131,7 @@ func noteMetricsAPIs(i *item, a *v1alpha1.AutoScaler) {
 func noteMarkPods(i *item, a *v1alpha1.AutoScaler, kinds workload.Kinds) {
 	if kind, err := kinds.Of(a.Spec.TargetRef); err == nil && a.SparesBusyPods() && kind.HonorsDeletionCost() {
 		i.addFinding(LevelNote, RuleAdmission, "spec.metrics", "unless config.markPods is set in the chart's values, this workload shrinks only "+
-			"while none of its pods is busy, or after maxBusyWaitSeconds; pass the values with --config to check this")
+			"while none of its pods is busy; pass the values with --config to check this")
 	}
 }
 
