@@ -44,7 +44,7 @@ func renderPolicies(t *testing.T, canMutate bool) []policy {
 	t.Helper()
 	release := chart.Release{KubeVersion: "1.30.0"}
 	if canMutate {
-		release = chart.Release{KubeVersion: "1.36.0", APIVersions: []string{chart.MutatingAdmissionPolicy}}
+		release = chart.Release{KubeVersion: "1.36.0"}
 	}
 	objects, err := chart.Render(release, loader.MergeMaps(kinds.Values(), chart.Set("guard.keepHPACounts=true")))
 	require.NoError(t, err)
