@@ -170,7 +170,7 @@ func defaultOf(value *yamlv3.Node) string {
 	switch {
 	case err != nil || jsonErr != nil || len(text) > 80:
 		return "see values.yaml"
-	case string(text) == `""` || string(text) == "[]" || string(text) == "{}":
+	case v == nil || string(text) == `""` || string(text) == "[]" || string(text) == "{}":
 		return "none"
 	}
 	return "`" + strings.ReplaceAll(string(text), "|", `\|`) + "`"

@@ -2,8 +2,7 @@
 {{- if eq .Values.certificates.mode "cert-manager" }}
 {{- /* The lookup finds nothing in helm template, which knows no cluster. With --dry-run=server it works, but Helm 3's template
 still has the default capabilities, which name no kinds. A parent chart may bring cert-manager along. */}}
-{{- $discovered := .Capabilities.APIVersions.Has "apps/v1/Deployment" }}
-{{- if and .Chart.IsRoot $discovered (not (.Capabilities.APIVersions.Has "cert-manager.io/v1")) (lookup "v1" "Namespace" "" "default") }}
+{{- if and .Chart.IsRoot (include "autoscale-operator.knowsKinds" .) (not (.Capabilities.APIVersions.Has "cert-manager.io/v1")) (lookup "v1" "Namespace" "" "default") }}
 {{- fail "certificates.mode is cert-manager, but the cluster does not have cert-manager. Install it first, or set certificates.mode to generated or provided (docs/reference/configuration.md#certificates)" }}
 {{- end }}
 {{- $name := include "autoscale-operator.fullname" . }}
@@ -72,10 +71,11 @@ spec:
   duration: {{ . }}
   {{- end }}
   {{- /* Without renewBefore, cert-manager renews a third before the real end. With it, a certificate whose life
-  the issuer has shortened can be due at once, and is then renewed in a loop. */}}
+  the issuer has shortened can be due at once, and is then renewed in a loop. So a third is left out, which is also
+  what --reuse-values brings from an earlier chart. */}}
   {{- $life := include "autoscale-operator.lifeSeconds" .Values.certificates.duration | int64 }}
   {{- $isThird := eq (include "autoscale-operator.seconds" .Values.certificates.renewBefore | mul 3) $life }}
-  {{- if and .Values.certificates.renewBefore (or $own (not $isThird)) }}
+  {{- if and .Values.certificates.renewBefore (not $isThird) }}
   renewBefore: {{ .Values.certificates.renewBefore }}
   {{- end }}
   {{- with .Values.certificates.commonName }}

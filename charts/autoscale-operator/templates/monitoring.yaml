@@ -94,8 +94,9 @@ metadata:
 spec:
   {{- /* A certificate is late when half of the time for its renewal has gone. */}}
   {{- $late := "7 * 86400" }}
-  {{- if and .Values.certificates.renewBefore (eq .Values.certificates.mode "cert-manager") }}
-  {{- $half := div (include "autoscale-operator.seconds" .Values.certificates.renewBefore) 2 }}
+  {{- if eq .Values.certificates.mode "cert-manager" }}
+  {{- $third := div (include "autoscale-operator.lifeSeconds" .Values.certificates.duration) 3 }}
+  {{- $half := div (include "autoscale-operator.seconds" .Values.certificates.renewBefore | int64 | default $third) 2 }}
   {{- if lt $half (mul 7 86400) }}{{ $late = toString $half }}{{ end }}
   {{- end }}
   {{- $managers := list }}

@@ -24,7 +24,9 @@ func TestServingCertificate(t *testing.T) {
 		"is renewed by the life that it is given":  {issuer, "renewBefore", nil},
 		"is renewed that way without a duration":   {issuer + ",certificates.duration=null", "renewBefore", nil},
 		"keeps another time of renewal":            {issuer + ",certificates.renewBefore=240h", "renewBefore", "240h"},
-		"keeps the time of renewal for our own CA": {"", "renewBefore", "720h"},
+		"is renewed that way with only a duration": {issuer + ",certificates.duration=8760h", "renewBefore", nil},
+		"is renewed that way with 0.7.1's values":  {issuer + ",certificates.renewBefore=720h", "renewBefore", nil},
+		"is renewed that way by our own CA":        {"", "renewBefore", nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			certificate := find(t, render(t, tc.values), "Certificate", "autoscale-operator-serving")
