@@ -21,27 +21,30 @@ oldObject.spec.all(f, f == 'behavior' || f in object.spec || f in ['pollInterval
 !{{ $managers }}.exists(m, ('f:' + f) in m.?fieldsV1[?'f:spec'][?'f:behavior'].orValue({})))
 {{- end -}}
 
-{{- /* An update changes no field of the spec other than those of a pause. Such an update needs no defaults. */ -}}
-{{- define "autoscale-operator.webhook.onlyPauseDiffers" -}}
-has(oldObject.spec) && [object.spec, oldObject.spec].all(spec, spec.all(f,
-f in ['paused', 'pausedUntil', 'pauseReason', 'pauseKeepsCount'] ||
-f in object.spec && f in oldObject.spec && object.spec[f] == oldObject.spec[f]))
+{{- /* A pattern for the times that CEL can parse. It leaves out the leap days of full centuries. */ -}}
+{{- define "autoscale-operator.webhook.timePattern" -}}
+{{- $day := "[0-9]{2}-((0[1-9]|1[0-2])-(0[1-9]|1[0-9]|2[0-8])|(0[13-9]|1[0-2])-(29|30)|(0[13578]|1[02])-31)" -}}
+{{- $leapDay := "(0[48]|[2468][048]|[13579][26])-02-29" -}}
+{{- $clock := "([01][0-9]|2[0-3]):[0-5][0-9]" -}}
+^[1-9][0-9]({{ $day }}|{{ $leapDay }})T{{ $clock }}:[0-5][0-9]([.][0-9]+)?(Z|[+-]{{ $clock }})$
 {{- end -}}
 
 {{- /* An update only starts a pause, extends it, or makes it keep the count. Platform rules never deny that
 (onlyStops in webhook/rules). CEL has no clock, so any earlier end may be a resume, and does not match.
-The schema must have checked the object. The pattern excludes the times that it accepts and CEL cannot parse. */ -}}
+The mutating webhooks run before the schema is checked, so a malformed value must not match, rather than fail. */ -}}
 {{- define "autoscale-operator.webhook.onlyPauses" -}}
 {{- $never := "'9999-12-31T23:59:59.999999999Z'" -}}
 {{- $end := printf "object.spec.?pausedUntil.orValue(%s)" $never -}}
 {{- $oldEnd := printf "oldObject.spec.?pausedUntil.orValue(%s)" $never -}}
-{{- $isTime := "matches('^[1-9].*(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')" -}}
-object.spec.?paused.orValue(false) &&
-{{ include "autoscale-operator.webhook.onlyPauseDiffers" . }} &&
-{{ $end }}.{{ $isTime }} &&
+{{- $isTime := printf "matches('%s')" (include "autoscale-operator.webhook.timePattern" .) -}}
+object.spec.?paused.orValue(false) == true &&
+has(oldObject.spec) && [object.spec, oldObject.spec].all(spec, spec.all(f,
+f in ['paused', 'pausedUntil', 'pauseReason', 'pauseKeepsCount'] ||
+f in object.spec && f in oldObject.spec && object.spec[f] == oldObject.spec[f])) &&
+type({{ $end }}) == string && {{ $end }}.{{ $isTime }} &&
 (!oldObject.spec.?paused.orValue(false) ||
 {{ $oldEnd }}.{{ $isTime }} &&
-(object.spec.?pauseKeepsCount.orValue(false) && !oldObject.spec.?pauseKeepsCount.orValue(false) ?
+(object.spec.?pauseKeepsCount.orValue(false) == true && !oldObject.spec.?pauseKeepsCount.orValue(false) ?
 timestamp({{ $end }}) >= timestamp({{ $oldEnd }}) :
 timestamp({{ $end }}) > timestamp({{ $oldEnd }})))
 {{- end -}}
@@ -59,7 +62,7 @@ request.options.?fieldManager.orValue('') == 'autoscale-restore' &&
 authorizer.group('admissionregistration.k8s.io').resource('validatingwebhookconfigurations').name('{{ include "autoscale-operator.fullname" . }}').check('update').allowed()
 {{- end -}}
 
-{{- /* The match condition of the AutoScaler webhooks that fail closed. */ -}}
+{{- /* The match conditions of the AutoScaler webhooks that fail closed. */ -}}
 {{- define "autoscale-operator.webhook.autoScalerChanges" -}}
 - name: spec-changes
   expression: >-
@@ -67,4 +70,8 @@ authorizer.group('admissionregistration.k8s.io').resource('validatingwebhookconf
     {{- include "autoscale-operator.webhook.restores" . | nindent 4 }}) :
     {{- include "autoscale-operator.webhook.specChanges" . | nindent 4 }} && !(
     {{- include "autoscale-operator.webhook.onlyOmitsDefaults" . | nindent 4 }})
+- name: does-more-than-pause
+  expression: >-
+    request.operation == 'CREATE' || !(
+    {{- include "autoscale-operator.webhook.onlyPauses" . | nindent 4 }})
 {{- end -}}

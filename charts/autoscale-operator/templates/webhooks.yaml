@@ -11,6 +11,8 @@ metadata:
   annotations:
     {{- include "autoscale-operator.webhookAnnotations" . | nindent 4 }}
 webhooks:
+# It gets every request that the validating webhook gets, so in an outage it fails first. The API server's
+# error quotes the path, which therefore has only a hash of the secret.
 - name: defaults.autoscalers.autoscale.example.com
   {{- include "autoscale-operator.namespaceSelector" . | nindent 2 }}
   clientConfig:
@@ -21,7 +23,7 @@ webhooks:
       name: {{ include "autoscale-operator.fullname" . }}-webhook
       namespace: {{ .Release.Namespace }}
       port: 443
-      path: /{{ include "autoscale-operator.webhookSecret" . }}/mutate-autoscale-example-com-v1alpha1-autoscaler
+      path: /{{ include "autoscale-operator.webhookSecret" . | sha256sum | trunc 50 }}/mutate-autoscale-example-com-v1alpha1-autoscaler
   rules:
   - apiGroups: [autoscale.example.com]
     apiVersions: [v1alpha1]
@@ -29,10 +31,6 @@ webhooks:
     resources: [autoscalers]
   matchConditions:
   {{- include "autoscale-operator.webhook.autoScalerChanges" . | nindent 2 }}
-  - name: more-than-the-pause-differs
-    expression: >-
-      request.operation == 'CREATE' || !(
-      {{- include "autoscale-operator.webhook.onlyPauseDiffers" . | nindent 6 }})
   matchPolicy: Equivalent
   # With Ignore, an AutoScaler could be stored without the platform's defaults.
   failurePolicy: {{ .Values.webhook.failurePolicy }}
@@ -41,7 +39,7 @@ webhooks:
   sideEffects: None
   admissionReviewVersions: [v1]
   timeoutSeconds: {{ .Values.webhook.timeoutSeconds }}
-# Puts back the stored defaults that an unchanged manifest leaves out, and gets the changes of a pause.
+# Puts back the stored defaults that an unchanged manifest leaves out, and gets the updates that only pause.
 # It fails open, so that kubectl replace and pausing work while the operator is down.
 - name: stored-defaults.autoscalers.autoscale.example.com
   {{- include "autoscale-operator.namespaceSelector" . | nindent 2 }}
@@ -64,7 +62,7 @@ webhooks:
     expression: >-
       {{- include "autoscale-operator.webhook.specChanges" . | nindent 6 }} && (
       {{- include "autoscale-operator.webhook.onlyOmitsDefaults" . | nindent 6 }} ||
-      {{- include "autoscale-operator.webhook.onlyPauseDiffers" . | nindent 6 }})
+      {{- include "autoscale-operator.webhook.onlyPauses" . | nindent 6 }})
   matchPolicy: Equivalent
   failurePolicy: Ignore
   sideEffects: None
@@ -98,10 +96,6 @@ webhooks:
     resources: [autoscalers]
   matchConditions:
   {{- include "autoscale-operator.webhook.autoScalerChanges" . | nindent 2 }}
-  - name: does-more-than-pause
-    expression: >-
-      request.operation == 'CREATE' || !(
-      {{- include "autoscale-operator.webhook.onlyPauses" . | nindent 6 }})
   matchPolicy: Equivalent
   failurePolicy: {{ .Values.webhook.failurePolicy }}
   # It writes a ScaleBinding, except on a dry run.

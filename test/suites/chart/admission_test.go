@@ -60,23 +60,40 @@ func secretOf(t *testing.T, w admissionv1.MutatingWebhook) string {
 	return secret[1]
 }
 
-func TestTheWebhooksHaveOneSecretWhichUpgradesKeep(t *testing.T) {
+func TestWebhookSecret(t *testing.T) {
+	secrets := func(objects []*unstructured.Unstructured) map[string]string {
+		byWebhook := map[string]string{}
+		for _, w := range webhooks(t, objects) {
+			name, _, _ := strings.Cut(w.Name, ".")
+			byWebhook[name] = secretOf(t, w)
+		}
+		return byWebhook
+	}
 	installed := render(t)
 	for _, o := range installed {
 		o.SetAnnotations(map[string]string{"meta.helm.sh/release-name": chart.Name, "meta.helm.sh/release-namespace": chart.Namespace})
 	}
-	upgraded, err := chart.Render(chart.Release{Stored: installed}, nil)
-	require.NoError(t, err)
-	secret := secretOf(t, webhooks(t, installed)[0])
-	for _, w := range append(webhooks(t, installed), webhooks(t, upgraded)...) {
-		assert.Equal(t, secret, secretOf(t, w), w.Name)
-	}
-	assert.NotEqual(t, secret, secretOf(t, webhooks(t, render(t))[0]), "each install gets its own secret")
+	before := secrets(installed)
 
-	const chosen = "0123456789abcdef0123456789abcdef"
-	replaced, err := chart.Render(chart.Release{Stored: installed}, chart.Set("webhook.pathSecret="+chosen))
-	require.NoError(t, err)
-	assert.Equal(t, chosen, secretOf(t, webhooks(t, replaced)[0]))
+	t.Run("is kept by an upgrade", func(t *testing.T) {
+		upgraded, err := chart.Render(chart.Release{Stored: installed}, nil)
+		require.NoError(t, err)
+		assert.Equal(t, before, secrets(upgraded))
+	})
+	t.Run("differs between installations", func(t *testing.T) {
+		for name, secret := range secrets(render(t)) {
+			assert.NotEqual(t, before[name], secret, name)
+		}
+	})
+	t.Run("can be replaced, and is not in the path that an outage reveals", func(t *testing.T) {
+		const chosen = "0123456789abcdef0123456789abcdef"
+		replaced, err := chart.Render(chart.Release{Stored: installed}, chart.Set("webhook.pathSecret="+chosen))
+		require.NoError(t, err)
+		for name, secret := range secrets(replaced) {
+			assert.NotEqual(t, before[name], secret, name)
+			assert.Equal(t, name != "defaults", strings.Contains(secret, chosen), name)
+		}
+	})
 }
 
 // FC-49: the templates omit the CA bundle, so upgrades and GitOps tools keep the injected one.
@@ -150,6 +167,24 @@ func TestModesOfTheGuard(t *testing.T) {
 		assert.Equal(t, actions{warn, audit}, got["deployments"])
 		assert.Empty(t, mutating)
 	})
+	for name, tc := range map[string]struct {
+		release   chart.Release
+		preserves bool
+	}{
+		"keeps counts from 1.36 if only the version is known":  {chart.Release{KubeVersion: "1.36.0"}, true},
+		"keeps counts with a provider's suffix in the version": {chart.Release{KubeVersion: "v1.36.0-eks-036c24b"}, true},
+		"only warns before 1.36 if only the version is known":  {chart.Release{KubeVersion: "1.35.9"}, false},
+		"only warns if the cluster's kinds lack the policies":  {chart.Release{KubeVersion: "1.37.0", APIVersions: []string{"apps/v1/Deployment"}}, false},
+	} {
+		t.Run("Preserve "+name, func(t *testing.T) {
+			objects, err := chart.Render(tc.release, nil)
+			require.NoError(t, err)
+			_, mutating := guard(t, objects)
+			assert.Equal(t, tc.preserves, slices.Contains(mutating, "preserve"))
+			_, unavailable := find(t, objects, "ValidatingWebhookConfiguration", chart.Name).GetAnnotations()["autoscale.example.com/preserve-unavailable"]
+			assert.Equal(t, !tc.preserves, unavailable)
+		})
+	}
 	t.Run("Deny does not reject a 0 that is no stop", func(t *testing.T) {
 		got, _ := guard(t, render(t, "guard.modes.deployments=Deny"))
 		assert.Equal(t, actions{warn, audit}, got["zero"])

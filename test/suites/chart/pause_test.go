@@ -88,7 +88,7 @@ func TestPauseMatchConditions(t *testing.T) {
 			for _, updated := range states {
 				denials, _ := denyUpdates.Check(t.Context(), rules.Input{Object: updated, OldObject: old})
 				mayResume := slices.ContainsFunc([]time.Time{noon, later}, func(now time.Time) bool { return old.PausedAt(now) && !updated.PausedAt(now) })
-				want := []string{"stored-defaults", "autoscalers"}
+				want := []string{"defaults", "autoscalers"}
 				switch {
 				case old == updated:
 					want = nil

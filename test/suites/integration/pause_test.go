@@ -25,6 +25,11 @@ func TestPauseAdmission(t *testing.T) {
 			require.Error(t, err, end)
 			assert.Contains(t, output, "is invalid", end)
 		}
+		for _, spec := range []string{`"pausedUntil":"2099-02-29T00:00:00Z"`, `"pausedUntil":"2099-01-01T25:00:00Z"`, `"pausedUntil":5`, `"paused":"yes"`, `"pauseKeepsCount":"yes"`} {
+			output, err = patch(h, spec)
+			require.Error(t, err, spec)
+			assert.Contains(t, output, "is invalid", spec)
+		}
 	})
 	t.Run("needs the webhook for everything but a pause", func(t *testing.T) {
 		h := newHarness(t)
@@ -41,6 +46,8 @@ func TestPauseAdmission(t *testing.T) {
 			{`"pausedUntil":"2099-01-01T11:00:00-02:00"`, true},
 			{`"pauseKeepsCount":true,"pausedUntil":"2001-01-01T00:00:00Z"`, false},
 			{`"pauseKeepsCount":true`, true},
+			{`"pausedUntil":"2099-12-31T23:59:59.5Z"`, true},
+			{`"pausedUntil":"2104-02-29T00:00:00Z"`, true},
 			{`"pausedUntil":null`, true},
 			{`"paused":false`, false},
 			{`"paused":null`, false},
@@ -48,6 +55,7 @@ func TestPauseAdmission(t *testing.T) {
 			output, err := patch(h, step.spec)
 			require.Equal(t, step.passes, err == nil, "%s: %s", step.spec, output)
 			assert.Equal(t, !step.passes, strings.Contains(output, "failed calling webhook"), output)
+			assert.NotContains(t, output, webhookSecret(t), step.spec)
 		}
 	})
 }

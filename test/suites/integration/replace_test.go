@@ -85,6 +85,7 @@ func TestReplace(t *testing.T) {
 			output, err := h.send(changed, "replace")
 			require.Error(t, err, name)
 			assert.Contains(t, output, "failed calling webhook", name)
+			assert.NotContains(t, output, webhookSecret(t), name)
 		}
 	})
 }
