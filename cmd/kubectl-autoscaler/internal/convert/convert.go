@@ -44,7 +44,6 @@ func Complete(ctx context.Context, s input.Object, with Settings, adjust func(*v
 	if canary != nil {
 		d.noteCanary(canary)
 	}
-	d.noteClockGaps()
 	d.followDownscaler()
 	d.noteManifestZero()
 	return d, nil

@@ -54,7 +54,7 @@ func (d *Draft) addCronTrigger(t *trigger) error {
 		d.note(NeedsReview, "metricType Value of trigger %s is not translated: KEDA multiplies the count by desiredReplicas, while the schedule sets a minimum.", t.id)
 	}
 	if zone != "" && !strings.HasSuffix(zone, "UTC") {
-		d.note(Remark, "A schedule has a fixed duration. If the clocks change while it is active, it ends that much earlier or later than the cron trigger.")
+		d.note(Remark, "If the clocks go forward while a schedule is active, it ends that much later than the cron trigger.")
 	}
 	return nil
 }

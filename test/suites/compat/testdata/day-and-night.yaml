@@ -1,4 +1,4 @@
-# The triggers cover every hour, but their schedules leave a gap when the clocks go back.
+# The triggers cover every hour, also when the clocks go back.
 apiVersion: keda.sh/v1alpha1
 kind: ScaledObject
 metadata: {name: web, namespace: shop}
