@@ -10,10 +10,10 @@ import (
 )
 
 // toolAnnotations are the prefixes of annotations that a tool keeps about the source object. They would be wrong
-// on an AutoScaler.
+// on an AutoScaler. A hook, for example, is recreated at each deploy, which would end a pause.
 var toolAnnotations = []string{
-	"meta.helm.sh/", "argocd.argoproj.io/tracking-id", "autoscaling.alpha.kubernetes.io/",
-	"autoscaling.keda.sh/", "scaledobject.keda.sh/", "validations.keda.sh/",
+	"meta.helm.sh/", "helm.sh/hook", "argocd.argoproj.io/tracking-id", "argocd.argoproj.io/hook",
+	"autoscaling.alpha.kubernetes.io/", "autoscaling.keda.sh/", "scaledobject.keda.sh/", "validations.keda.sh/",
 }
 
 // setMetadata copies the name, the namespace, the labels and the user's own annotations. It skips the
