@@ -24,6 +24,7 @@ func Decide(p *Policy, o *Observation, m Memory) (Decision, Memory) {
 	} else {
 		next.InactiveSince = time.Time{}
 	}
+	d.awaitCompleteRates(p, o, &next)
 	d.protectServingPods(p, o, &next)
 	d.spareBusyPods(p, o, &next)
 	return d, next

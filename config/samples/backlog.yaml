@@ -8,7 +8,6 @@ spec:
   endpoint: main
   query: sum(queue_length{namespace=$namespace, queue=$queue})
   semantics: Backlog
-  # This reads low if samples arrive late; see docs/tasks/metric-profiles.md#rates.
   arrivalRateQuery: sum(rate(queue_arrived_total{namespace=$namespace, queue=$queue}[2m]))
   clearanceSeconds: 300
   allowedNamespaces: [production]

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"example.com/platform/autoscale-operator/scaling"
@@ -28,6 +29,8 @@ type endpointClient struct {
 	maxBytes int64
 	// slots is how many queries a sampler may run at once.
 	slots int
+	// clockOffset is that of the latest response, in nanoseconds.
+	clockOffset atomic.Int64
 }
 
 // NewClient returns a client for valid endpoints, or every error with its index and field. It
@@ -102,9 +105,13 @@ func (c *Client) runQuery(ctx context.Context, q *Query, subscribed func(target)
 	if ok && q.IsPast() {
 		e.runPast(ctx, q, subscribed, r)
 	}
+	expressions := []string{q.Load, q.Pods, q.ArrivalRate, q.Freshness}
+	if q.isEarlier {
+		expressions = []string{q.total()}
+	}
 	sent, others := q, *q
 	others.PodLabel = "" // only the load has a series per pod
-	for i, expr := range []string{q.Load, q.Pods, q.ArrivalRate, q.Freshness} {
+	for i, expr := range expressions {
 		if ok && !q.IsPast() && expr != "" && (i == loadExpr || r.of[loadExpr].reason == "") {
 			r.of[i] = e.runExpression(ctx, sent, expr, subscribed)
 			sent = &others

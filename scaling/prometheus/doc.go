@@ -7,6 +7,7 @@
 //	sampler.go   this source for package sampler, which decides when queries are sent
 //	request.go   the request to Prometheus; decode.go its response, failure.go its errors
 //	evaluate.go  from a response to a sample: Valid, ScaleUpOnly or Invalid; pods.go for one per pod
+//	earlier.go   what late samples and gaps do to a rate; raterange.go finds the rates in a query
 //	range.go     range queries, for the kubectl plugin; narrow.go makes those for one workload cheap
 //	promql.go    validation of a MetricProfile's queries; template.go their placeholders
 //

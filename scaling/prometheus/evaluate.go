@@ -17,6 +17,9 @@ func (m *MetricQuery) evaluate(r *results) scaling.Sample {
 	if m.IsPast() && r.of[loadExpr].reason == "" {
 		return scaling.Sample{Validity: scaling.Valid, Past: r.past[m.target()]}
 	}
+	if m.isEarlier {
+		return m.evaluateEarlier(r)
+	}
 	s := m.value(r.of[loadExpr], m.OnEmptyZero)
 	if s.Validity == scaling.Invalid {
 		return s

@@ -28,6 +28,8 @@ type Query struct {
 	// Load, Pods, ArrivalRate and Freshness are PromQL expressions, sent in this order. Only Load
 	// is required. Pods is the number of pods that Load is the average of, see PodCountQuery.
 	Load, Pods, ArrivalRate, Freshness string
+	// IsTotal is set if Load does not depend on the number of replicas.
+	IsTotal bool
 	// Timeout is the deadline of each expression's response. 0 is DefaultTimeout. A query for the past has
 	// at least 30 s.
 	Timeout time.Duration
@@ -47,6 +49,9 @@ type Query struct {
 	PodLabel string
 	// PodWindow is the span of time that each of those series covers.
 	PodWindow time.Duration
+
+	// isEarlier is set if only the total is sent, and evaluated for an earlier time.
+	isEarlier bool
 }
 
 // SeriesLabels are the names of the labels with a target's namespace and name.

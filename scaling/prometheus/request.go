@@ -11,6 +11,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/prometheus/common/model"
+
 	"example.com/platform/autoscale-operator/scaling/sampler"
 )
 
@@ -31,10 +33,15 @@ func (e *endpointClient) runExpression(ctx context.Context, q *Query, expr strin
 	return r
 }
 
-// run sends an instant query. It sends no evaluation time, so the sample's time shows a cached response.
+// run sends an instant query. It sends no time for a present value, so the sample's time shows a cached response.
 func (e *endpointClient) run(ctx context.Context, q *Query, expr string, subscribed func(target) bool) (*result, error) {
 	sent := e.now()
-	resp, err := e.send(ctx, "query", url.Values{"query": {expr}, "timeout": {q.timeout().String()}})
+	form := url.Values{"query": {expr}, "timeout": {q.timeout().String()}}
+	if q.isEarlier {
+		serverTime := sent.Add(time.Duration(e.clockOffset.Load()))
+		form.Set("time", model.TimeFromUnixNano(serverTime.Add(-earlierWhenSent).UnixNano()).String())
+	}
+	resp, err := e.send(ctx, "query", form)
 	if err != nil {
 		return nil, err
 	}
@@ -52,6 +59,7 @@ func (e *endpointClient) run(ctx context.Context, q *Query, expr string, subscri
 		return nil, err
 	}
 	r.clockOffset = clockOffset(resp.Header, sent, received)
+	e.clockOffset.Store(int64(r.clockOffset))
 	return r, nil
 }
 

@@ -46,7 +46,9 @@ type Sampler struct {
 func NewSampler(client *Client, opts SamplerOptions) *Sampler {
 	s := &Sampler{client: client, opts: opts}
 	s.sampler = sampler.New(
-		sampler.Source[MetricQuery, Query, *results]{Plan: s.plan, Fetch: s.fetch, Evaluate: evaluateResults, Overdue: overdue, Report: s.report},
+		sampler.Source[MetricQuery, Query, *results]{
+			Plan: s.plan, Floor: earlierQuery, Fetch: s.fetch, Evaluate: evaluateResults, Overdue: overdue, Report: s.report,
+		},
 		sampler.Options{Clock: opts.Clock, Jitter: opts.Jitter, Wake: opts.Wake})
 	return s
 }
@@ -75,7 +77,7 @@ func (s *Sampler) plan(m *MetricQuery) sampler.Plan[Query] {
 	plan := sampler.Plan[Query]{
 		Request: m.Query, Part: m.target().String(),
 		Pool:  sampler.Pool{Name: m.Endpoint, Slots: DefaultMaxConcurrentQueries},
-		Group: m.Profile, Tenant: m.Tenant, MaxAge: m.MaxAge, Timeout: m.timeout(),
+		Group: m.Profile, Tenant: m.Tenant, MaxAge: m.MaxAge, Timeout: m.timeout(), Refill: m.refillTime(),
 	}
 	if e := s.client.endpoints[m.Endpoint]; e != nil {
 		plan.Pool.Slots = e.slots
@@ -94,6 +96,9 @@ func (s *Sampler) fetch(ctx context.Context, q *Query, subscribed func(part stri
 			outcome.TimedOut = outcome.TimedOut || r.reason == ReasonTimeout
 			outcome.RetryAfter = max(outcome.RetryAfter, r.retryAfter)
 		}
+	}
+	if q.isEarlier {
+		outcome.RetryAfter = 0 // A pause would also stop the queries for present values.
 	}
 	return all, outcome
 }

@@ -63,6 +63,7 @@ func (p *poll[Query, Request, Response]) remove(m *metric[Query, Request, Respon
 
 // publish updates the sample of each user and returns the subscribers to wake. Those with a longer
 // interval than the poll's skip responses. The others also skip an early one, unless it has newer values.
+// Of a floor's responses, only the first wakes anyone, because a scale-down may be waiting for it.
 func (p *poll[Query, Request, Response]) publish(response Response, outcome Outcome) []Subscriber {
 	isNewer := outcome.Measured.After(p.measured)
 	p.response, p.arrived, p.measured, p.raised = response, outcome.Arrived, outcome.Measured, nil
@@ -74,7 +75,8 @@ func (p *poll[Query, Request, Response]) publish(response Response, outcome Outc
 				m.update(sample, p.arrived)
 			}
 			m.late = false
-			if p.arrived.Sub(m.woken) > m.interval-p.interval/2 || isNewer && m.interval == p.interval {
+			isDue := p.arrived.Sub(m.woken) > m.interval-p.interval/2 || (isNewer && m.interval == p.interval)
+			if isDue && (!m.isFloor || m.woken.IsZero()) {
 				m.woken = p.arrived
 				woken = append(woken, m.id)
 			}

@@ -165,22 +165,30 @@ func (s *Sampler[Query, Request, Response]) Subscribe(id Subscriber, interval ti
 			next[i], old[known] = old[known], nil
 			continue
 		}
-		plan, when := s.source.Plan(&queries[i]), together
-		if plan.Background != nil {
-			when = s.spread(now, plan.Background.Interval, plan.Background.FirstWithin)
-		}
-		dueWithin := when.interval + 3*plan.Timeout
-		next[i] = &metric[Query, Request, Response]{
-			query: queries[i], id: id, part: plan.Part, interval: when.interval, poll: s.pollFor(&plan, when),
-			// A sample counts for at least as long as the next response may take.
-			usableFor: max(plan.MaxAge, dueWithin),
-			dueWithin: dueWithin,
-			latest:    scaling.Sample{At: now},
-		}
-		next[i].poll.add(next[i], when.first)
+		next[i] = s.addMetric(id, &queries[i], together, now)
+		s.addFloor(next[i], together, now)
 	}
-	s.remove(old)
+	s.remove(old...)
 	s.subscriptions[id] = next
+}
+
+// addMetric subscribes to a query. A background query ignores the timing, and follows its own schedule.
+func (s *Sampler[Query, Request, Response]) addMetric(id Subscriber, query *Query, when timing, now time.Time) *metric[Query, Request, Response] {
+	plan := s.source.Plan(query)
+	if plan.Background != nil {
+		when = s.spread(now, plan.Background.Interval, plan.Background.FirstWithin)
+	}
+	dueWithin := when.interval + 3*plan.Timeout
+	m := &metric[Query, Request, Response]{
+		query: *query, id: id, part: plan.Part, interval: when.interval, poll: s.pollFor(&plan, when),
+		// A sample counts for at least as long as the next response may take.
+		usableFor: max(plan.MaxAge, dueWithin),
+		dueWithin: dueWithin,
+		refill:    plan.Refill,
+		latest:    scaling.Sample{At: now},
+	}
+	m.poll.add(m, when.first)
+	return m
 }
 
 // timing is when a request is sent: at first, and then a multiple of the interval away from phase.
@@ -219,16 +227,20 @@ func (s *Sampler[Query, Request, Response]) pollFor(plan *Plan[Request], when ti
 func (s *Sampler[Query, Request, Response]) Unsubscribe(id Subscriber) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.remove(s.subscriptions[id])
+	s.remove(s.subscriptions[id]...)
 	delete(s.subscriptions, id)
 }
 
-// remove removes the metrics that are not nil, and the polls without users.
-func (s *Sampler[Query, Request, Response]) remove(metrics []*metric[Query, Request, Response]) {
+// remove removes the metrics that are not nil, their floors, and the polls without users.
+func (s *Sampler[Query, Request, Response]) remove(metrics ...*metric[Query, Request, Response]) {
 	for _, m := range metrics {
-		if m != nil && m.poll.remove(m) {
+		if m == nil {
+			continue
+		}
+		if m.poll.remove(m) {
 			delete(s.polls, m.poll.request)
 		}
+		s.remove(m.floor)
 	}
 }
 
@@ -248,6 +260,7 @@ func (s *Sampler[Query, Request, Response]) Samples(id Subscriber, now time.Time
 		if samples[i], overdue = m.current(now); overdue {
 			samples[i] = s.source.Overdue(&m.query, m.usableFor, m.poll.pool.isPaused(m.poll.owner, m.poll.class, now))
 		}
+		samples[i] = m.raiseToFloor(samples[i], now)
 		switch {
 		case m.poll.background != nil:
 		case samples[i].IsEmpty():

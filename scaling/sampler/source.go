@@ -11,10 +11,13 @@ import (
 // what is sent for it; equal requests are sent once for all their queries. Response is the result of
 // a request, including a failure.
 //
-// Plan, Evaluate and Overdue are called under the sampler's lock, and must not block.
+// Plan, Floor, Evaluate and Overdue are called under the sampler's lock, and must not block.
 type Source[Query, Request comparable, Response any] struct {
 	// Plan returns how a query is answered.
 	Plan func(q *Query) Plan[Request]
+	// Floor returns a second query, if q has one, whose values are a lower bound for those of q. It has a request
+	// of its own, which nobody waits for. Floor may be nil.
+	Floor func(q *Query) (floor Query, hasFloor bool)
 	// Fetch sends a request, and returns by its timeout. It may leave out the parts of a large
 	// response that are not subscribed to.
 	Fetch func(ctx context.Context, r *Request, subscribed func(part string) bool) (Response, Outcome)
@@ -43,6 +46,8 @@ type Plan[Request comparable] struct {
 	Group, Tenant string
 	// MaxAge is how long a valid sample counts, and Timeout how long the server may take to respond.
 	MaxAge, Timeout time.Duration
+	// Refill is how long the query's samples are incomplete after a gap.
+	Refill time.Duration
 	// Background is set for a costly request that nobody waits for.
 	Background *Schedule
 }

@@ -27,6 +27,7 @@ func MetricQuery(a *v1alpha1.AutoScaler, i int, profile *v1alpha1.MetricProfile)
 			Profile:          profile.Name,
 			Tenant:           a.Namespace,
 			Endpoint:         s.Endpoint,
+			IsTotal:          s.Semantics == v1alpha1.SemanticsTotal,
 			Timeout:          min(seconds(cmp.Or(s.TimeoutSeconds, v1alpha1.DefaultTimeoutSeconds)), PollInterval(a)),
 			MaxResponseBytes: s.MaxResponseBytes,
 			MaxSeries:        int(s.MaxSeries),

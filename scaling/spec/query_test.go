@@ -23,6 +23,7 @@ func TestAQueryIsRenderedForOneDeploymentWithinThePollInterval(t *testing.T) {
 	assert.Equal(t, prometheus.MetricQuery{
 		Query: prometheus.Query{
 			Profile: "total", Tenant: "production", Endpoint: "main", Load: `sum(rate(x{namespace="production",deployment="web"}[1m]))`,
+			IsTotal: true,
 			Timeout: 5 * time.Second, // never longer than the poll interval
 		},
 		Namespace: "production", Target: "web", MaxAge: 45 * time.Second,

@@ -88,6 +88,7 @@ var ruleMessages = map[string]string{
 	scaling.RuleScaleDownStepLimited:     "scaleDown.policies, or scaleDownMaxStep, limit what is removed within their periods",
 	scaling.RuleScaleDownStabilized:      "the demand was higher within the scale-down window, or the window is not complete yet",
 	scaling.RuleScaleDownIntervalLimited: "scaleDownMinIntervalSeconds has not passed since the last scale-down",
+	scaling.RuleRateIncomplete:           "a rate may read too low until its range is full of samples, as after a gap in the metric; nothing is scaled down",
 	scaling.RuleSomeMetricsInvalid:       "a metric is not valid, so nothing is scaled down",
 	scaling.RuleAllMetricsInvalid:        "no metric is usable; the replica count is held",
 	scaling.RuleAboveMaxReplicas:         "the replica count is above maxReplicas and held there until all metrics are valid",

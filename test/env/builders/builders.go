@@ -144,8 +144,9 @@ func MakeMetricProfile(name string) *MetricProfile {
 		ObjectMeta: metav1.ObjectMeta{Name: name},
 		Spec: v1alpha1.MetricProfileSpec{
 			Endpoint: "main",
-			// The name in the query lets a fixture respond differently per profile.
-			Query:             "sum(rate(requests_total{profile='" + name + "', namespace=$namespace, deployment=$target}[1m]))",
+			// The name in the query lets a fixture respond differently per profile. It is a gauge,
+			// because a fixture has only present values.
+			Query:             "sum(requests_in_flight{profile='" + name + "', namespace=$namespace, deployment=$target})",
 			Semantics:         v1alpha1.SemanticsTotal,
 			AllowedNamespaces: []v1alpha1.NamespaceName{v1alpha1.AllNamespaces},
 			TimeoutSeconds:    2,

@@ -89,9 +89,9 @@ func startFleet(t *testing.T, size int) *fleet {
 	f.hanging.Hang()
 	f.startOperator(f.binary)
 	perNamespace := func(name string) *v1alpha1.MetricProfile {
-		return builders.MakeMetricProfile(name).Query("sum(rate(requests_total{profile='" + name + "', namespace=$namespace}[1m]))").Obj()
+		return builders.MakeMetricProfile(name).Query("sum(rate(requests_total{profile='" + name + "', namespace=$namespace}[2m] offset 30s))").Obj()
 	}
-	shared := builders.MakeMetricProfile(fleetShared).Query("sum by (namespace, deployment) (rate(requests_total[1m]))").Obj()
+	shared := builders.MakeMetricProfile(fleetShared).Query("sum by (namespace, deployment) (rate(requests_total[2m] offset 30s))").Obj()
 	shared.Spec.Series = v1alpha1.SeriesPerTarget
 	for _, profile := range []*v1alpha1.MetricProfile{perNamespace(fleetOwn), perNamespace(fleetMoved), shared} {
 		require.NoError(t, f.client.Create(t.Context(), profile))

@@ -148,7 +148,7 @@ func (d *Draft) rabbitMQQueue(t *trigger, q *triggerQuery) error {
 
 func (d *Draft) rabbitMQRate(t *trigger, q *triggerQuery, rate, length string) {
 	t.takePresent("protocol", "excludeUnacknowledged") // KEDA reads every rate over HTTP
-	d.note(NeedsReview, "RabbitMQ exports the publish rate of trigger %s per open channel, so the query misses publishers whose channels are short-lived. It also reads low if samples arrive late (docs/tasks/metric-profiles.md#rates). Compare it with KEDA's in the dry run.", t.id)
+	d.note(NeedsReview, "RabbitMQ exports the publish rate of trigger %s per open channel, so the query misses publishers whose channels are short-lived. Compare it with KEDA's in the dry run.", t.id)
 	// Without an open channel there is no rate. It counts as 0 as long as the queue itself is reported.
 	q.profile.Query = rate + "\nor 0 * " + length
 	if d.scalesToZero() {

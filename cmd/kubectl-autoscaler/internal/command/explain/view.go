@@ -250,6 +250,10 @@ func (v *View) addProjection(a *v1alpha1.AutoScaler, profiles []*v1alpha1.Metric
 		v.NextUnknown = "the metrics have changed since the last decision"
 		return
 	}
+	if a.Status.LastDecision.Rule == scaling.RuleRateIncomplete {
+		v.NextUnknown = "the rate may read too low until its range is full of samples"
+		return
+	}
 	if a.Status.LastDecision.Rule == scaling.RuleLowOrdinalsNotReady {
 		v.NextUnknown = "the scale-down waits for the pods with the lowest ordinals to become Ready"
 		return
