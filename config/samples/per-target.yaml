@@ -7,9 +7,13 @@ metadata:
 spec:
   endpoint: main
   # The range and the offset allow for slow scrapes and late samples; see docs/tasks/metric-profiles.md#rates.
-  # It reads low after an outage of Prometheus, so keep scaleDownStabilizationSeconds at 180 or more.
   # On VictoriaMetrics, replace rate(x[2m] offset 30s) with "irate(x[3m]) and x", or a rollout can double the replicas.
   query: sum by (namespace, deployment) (rate(http_requests_total[2m] offset 30s))
+  # A pod that fails its scrapes is missing from the sum, so nothing is scaled down while many do.
+  # The label deployment has to come from the scrape configuration, or up lacks it.
+  freshness:
+    query: avg by (namespace, deployment) (up{deployment!=""})
+    minHealthyShare: "0.9"
   semantics: Total
   series: PerTarget
   seriesLabels:

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -134,6 +135,33 @@ func TestExampleRates(t *testing.T) {
 		}
 		require.NotEmpty(t, tests)
 		promtoolWithStep(t, 1, append(running.counters(steady), deleted.counters(steady)...), tests)
+	})
+}
+
+// TestSampleProfiles has two pods, of which one has failed its scrapes for minutes. A plain sum takes that for half the load.
+func TestSampleProfiles(t *testing.T) {
+	const podLoad = 100
+	steady := func(int) int { return podLoad }
+	all := slices.Concat(
+		scrapeTarget{interval: 15}.counters(steady),
+		scrapeTarget{interval: 15, phase: 1, endedAt: queryTime - 180}.counters(steady),
+		[]series{
+			{`up{namespace="production", deployment="web", pod="web-0"}`, fmt.Sprint("1x", queryTime)},
+			{`up{namespace="production", deployment="web", pod="web-1"}`, fmt.Sprint("0x", queryTime)},
+		},
+	)
+	profiles := exampleProfiles(t)
+
+	t.Run("leave a pod that fails its scrapes unmeasured", func(t *testing.T) {
+		perPod := profiles["metricprofile.yaml order-service-total-qps"].PerPod
+		require.NotNil(t, perPod)
+		promtoolWithStep(t, 1, all, []exprTest{expect(renderFor(t, "Deployment", perPod.Query), `{pod="web-0"}`, podLoad)})
+	})
+	t.Run("distrust a total that lacks such a pod", func(t *testing.T) {
+		freshness := profiles["per-target.yaml requests"].Freshness
+		require.NotNil(t, freshness)
+		isStale := fmt.Sprintf("%s < %s", freshness.Query, freshness.MinHealthyShare)
+		promtoolWithStep(t, 1, all, []exprTest{expect(isStale, `{namespace="production", deployment="web"}`, 0.5)})
 	})
 }
 
