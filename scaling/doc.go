@@ -71,6 +71,11 @@
 //	replicas     = at least minActive from an idle 0, if a metric is active
 //	               or has been invalid for its MaxAge, or a minimum applies
 //
+// A rate that may read too low, as after a gap in its series, removes no replicas:
+//
+//	replicas     = at least min(current, max) while a sample  incomplete.go
+//	               is incomplete
+//
 // One stage protects the pods that serve while others do not. diagnose.go says why, and rollout.go has the table:
 //
 //	replicas     = at least min(current, max) while a         rollout.go
