@@ -87,7 +87,7 @@ func (d *Decision) waitForBusyPods(kept int32, p *Policy, now time.Time, m *Memo
 // rule may hold the count first, as the windows do after a restart, and a decision may never be written.
 func (d *Decision) scaleDownIsPending(p *Policy, o *Observation, m *Memory) bool {
 	switch d.Rule {
-	case RuleCoolingDown, RuleScaleDownStepLimited, RuleScaleDownIntervalLimited, RuleRolloutInProgress, RulePodsTurnedUnready:
+	case RuleCoolingDown, RuleScaleDownStepLimited, RuleScaleDownIntervalLimited, RuleRolloutInProgress, RulePodsTurnedUnready, RuleRateIncomplete:
 		return true
 	case RuleScaleDownStabilized:
 		return !m.PendingSince.IsZero()

@@ -38,6 +38,13 @@ func TestIncompleteRate(t *testing.T) {
 	t.Run("holds no more than the maximum", func(t *testing.T) {
 		assert.EqualValues(t, 20, newLoop(perReplica100(scaling.Behavior{}), 30).at(0, incomplete(0)).Replicas)
 	})
+	t.Run("does not restart the wait for busy pods", func(t *testing.T) {
+		l := newLoop(withJobs(perReplica100(scaling.Behavior{})), 3)
+		l.workUntil(time.Minute, 1, "1 1 1")
+		_, jobs := pool(scaling.OrderByMarks, "1 1 1")
+		l.run(time.Minute, 2*time.Minute, incomplete(100), jobs)
+		assert.Equal(t, start.Add(busyWait), l.work(2*time.Minute+poll, 1, "1 1 1").Busy.Deadline)
+	})
 	t.Run("does not wake an idle workload", func(t *testing.T) {
 		assert.Zero(t, zeroLoop(queueWorker(scaling.Behavior{}), 0).at(0, incomplete(0)).Replicas)
 	})
