@@ -66,7 +66,7 @@ func TestPredecessor(t *testing.T) {
 		h.deployment(6)
 		h.hold("guard", "web<hpa:web", "web=scaler")
 
-		output, err := h.kubectl(nil, "autoscale", "deployment/web", "--max=3")
+		output, err := h.kubectl(nil, "autoscale", "deployment/web", "--max=3", "--cpu=60%")
 
 		require.Error(t, err, output)
 		assert.Contains(t, output, "AutoScaler scaler holds the replica count")
