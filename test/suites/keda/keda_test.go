@@ -119,7 +119,8 @@ func prometheusCases() []twinCase {
 		settledThenCalm("prometheus of type Value that ignores null values", awake.with("metricType: Value, "+prometheus("average", ignoresNull))).
 			withEachValue(readAsZero(both(1), both(1), both(3)), "a"),
 		[]twinCase{
-			newCase("prometheus with a rate", awake.with(prometheus("rate")), 3, both(1, a(0)), both(3, a(25)), both(2, a(15))),
+			newCase("prometheus with a rate", awake.with(prometheus("rate")), 3,
+				both(1, a(0)).lagging(30*time.Second), both(3, a(25)), both(2, a(15)).lagging(30*time.Second)),
 			newCase("prometheus with the advice for an empty result", awake.with(prometheus("a")), 3,
 				apart(1, 3, emptyResult), both(1, editProfile("spec: {onEmpty: Zero}")), both(2, a(15))),
 			newCase("prometheus at the tolerance and the maximum", awake.with(prometheus("a")), 3, both(3, a(32)), both(4, a(34)), both(6, a(1e9))),

@@ -46,6 +46,8 @@ type step struct {
 	because *difference
 	// isLate means that the draft may take up to the duration hold, however soon the original is.
 	isLate bool
+	// lag is how long the draft may deliberately keep replicas that the original has removed.
+	lag time.Duration
 	// delay is a window or a cooldown that has to pass first.
 	delay time.Duration
 	// atCronTime makes the step begin at the time that the variable $soon stands for.
@@ -71,6 +73,11 @@ func (s step) after(delay time.Duration) step {
 
 func (s step) late(because *difference) step {
 	s.isLate, s.because = true, because
+	return s
+}
+
+func (s step) lagging(by time.Duration) step {
+	s.lag = by
 	return s
 }
 

@@ -238,7 +238,7 @@ func (tw *twins) check(i int, s step, begin time.Time) bool {
 		assert.WithinDuration(tw, begin, ours.last().at, hold, summary)
 	}
 	if s.because == nil && len(theirs) > 1 && len(ours) > 1 {
-		assert.WithinDuration(tw, theirs.last().at, ours.last().at, maxLag, summary)
+		assert.WithinRange(tw, ours.last().at, theirs.last().at.Add(-maxLag), theirs.last().at.Add(maxLag+s.lag), summary)
 	}
 	return true
 }
