@@ -2,6 +2,7 @@ package pause
 
 import (
 	"fmt"
+	"time"
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -9,6 +10,8 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
+	"example.com/platform/autoscale-operator/scaling"
+	"example.com/platform/autoscale-operator/scaling/spec"
 )
 
 const resumeLong = `End an AutoScaler's pause.
@@ -16,6 +19,9 @@ const resumeLong = `End an AutoScaler's pause.
 The AutoScaler continues from the current count. It scales up immediately if it needs to, and
 scales down once the demand has been lower for a full window. The window keeps running during
 a pause, so the first scale-down can happen right away.
+
+A count above the maximum is lowered without waiting for the window. To keep it for a while,
+add a one-off schedule first (docs/manual-takeover.md#after-the-pause).
 
 An idle workload can wake again. One that you scaled to 0 stays stopped until you scale it up,
 unless the pause had an end and the AutoScaler has minReplicas: 0.`
@@ -42,6 +48,7 @@ func (o *common) resume(c *cobra.Command, args []string, streams cli.Streams) er
 	}
 	a, outcome := s.autoScaler, "is not paused"
 	if a.Spec.Paused {
+		warnAboveMaximum(streams, a, o.input.Kube.ServerTime())
 		if err := s.apply(c.Context(), pauseFields{}); err != nil {
 			return err
 		}
@@ -55,4 +62,15 @@ func (o *common) resume(c *cobra.Command, args []string, streams cli.Streams) er
 		fmt.Fprintf(streams.Err, "warning: %s: %s\n", cli.Escape(able.Reason), cli.Escape(able.Message))
 	}
 	return nil
+}
+
+// warnAboveMaximum announces a scale-down that no window delays, whatever the load.
+func warnAboveMaximum(streams cli.Streams, a *v1alpha1.AutoScaler, now time.Time) {
+	bounds, err := spec.ScheduleAt(a, now)
+	replicas := a.Status.TargetReplicas
+	if err != nil || replicas == nil || *replicas <= bounds.MaxReplicas || bounds.Freeze != scaling.FreezeNone {
+		return
+	}
+	streams.Warn(fmt.Sprintf("%d replicas are above the maximum of %d, so the count is lowered without waiting for the scale-down window; "+
+		"if the service needs them, pause again, and raise the maximum as in docs/manual-takeover.md#after-the-pause", *replicas, bounds.MaxReplicas))
 }
