@@ -226,7 +226,7 @@ func (o *options) report(fleet *result.Fleet) error {
 	failed := slices.DeleteFunc(slices.Clone(fleet.Workloads), func(w result.Workload) bool { return w.Outcome != result.Failed })
 	problems := slices.Clone(fleet.Errors)
 	for _, w := range failed {
-		problems = append(problems, advice.DisplayName(&w)+": "+w.Reason)
+		problems = append(problems, cli.Escape(advice.DisplayName(&w)+": "+w.Reason))
 	}
 	if len(failed) == len(fleet.Workloads) {
 		return errors.New(strings.Join(problems, "\n"))

@@ -120,9 +120,9 @@ func GetAutoScaler(ctx context.Context, reader client.Reader, key client.ObjectK
 	case meta.IsNoMatchError(err):
 		return nil, errors.New("the cluster has no AutoScalers: the operator's CRDs are not installed there (see docs/getting-started/install.md)")
 	case apierrors.IsNotFound(err):
-		return nil, fmt.Errorf("there is no AutoScaler %s in namespace %s (kubectl get autoscalers -A lists them)", key.Name, key.Namespace)
+		return nil, fmt.Errorf("there is no AutoScaler %s in namespace %s (kubectl get autoscalers -A lists them)", cli.Escape(key.Name), cli.Escape(key.Namespace))
 	case err != nil:
-		return nil, fmt.Errorf("read AutoScaler %s: %w", key, err)
+		return nil, fmt.Errorf("read AutoScaler %s: %w", cli.Escape(key.String()), err)
 	case a.DecodeError != "":
 		return nil, fmt.Errorf("AutoScaler %s cannot be decoded: %s", key, cli.Escape(a.DecodeError))
 	}
