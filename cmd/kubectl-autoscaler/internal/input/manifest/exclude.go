@@ -2,61 +2,98 @@ package manifest
 
 import (
 	"fmt"
+	"os"
 	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/bmatcuk/doublestar/v4"
 )
 
-// Validate checks the patterns of Exclude. As in .gitignore, a pattern without a slash matches a name at any depth,
-// and ** matches any number of folders. A pattern with a slash is relative to the folder or to the working directory.
+// Validate checks the patterns of Exclude. As in .gitignore, a pattern without a slash matches a name at any depth, one
+// with a final slash matches only folders, and ** matches any number of folders. Any other slash makes a pattern relative
+// to the folder or to the working directory.
 func (s *Source) Validate() error {
 	for _, pattern := range s.Exclude {
-		if _, err := path.Match(filepath.ToSlash(pattern), ""); err != nil {
-			return fmt.Errorf("--exclude %q: %w; use *, ** and ? as in .gitignore", pattern, err)
+		switch {
+		case strings.HasPrefix(pattern, "!"):
+			return fmt.Errorf("--exclude %q: a pattern cannot include files again; narrow the other patterns, or pass the files as arguments", pattern)
+		case !doublestar.ValidatePattern(toGlob(pattern)), namedClassPattern.MatchString(pattern):
+			return fmt.Errorf("--exclude %q: syntax error in pattern; use *, **, ?, [a-z] and [!a-z] as in .gitignore", pattern)
 		}
 	}
 	return nil
 }
 
 // exclusions are the parsed patterns of Exclude.
-type exclusions struct {
+type exclusions struct{ ofAll, ofFolders patternSet }
+
+type patternSet struct {
 	// plainPaths are kept in a set, because the pre-commit hook passes one for everything that Git ignores.
 	plainPaths map[string]bool
-	// names and paths have the segments of the other patterns, without a slash and with one.
-	names, paths [][]string
+	// names and paths are the other patterns, without a slash and with one.
+	names, paths []string
 }
 
-// quotedPattern matches a wildcard in brackets, which stands for itself.
-var quotedPattern = regexp.MustCompile(`\[([*?[])\]`)
+var (
+	// quotedPattern matches a wildcard in brackets, which stands for itself.
+	quotedPattern = regexp.MustCompile(`\[([*?[])\]`)
+	// namedClassPattern matches a class such as [[:digit:]], which the library would read as single characters.
+	namedClassPattern = regexp.MustCompile(`\[:[a-z]+:\].*\]`)
+	// braceQuoter keeps the library from reading {a,b} as alternatives, which Git does not have.
+	braceQuoter = strings.NewReplacer(`\\`, `\\`, `\{`, `\{`, `\}`, `\}`, `{`, `\{`, `}`, `\}`)
+)
+
+func toGlob(pattern string) string { return braceQuoter.Replace(normalize(pattern)) }
 
 func parseExclusions(patterns []string) *exclusions {
-	e := &exclusions{plainPaths: map[string]bool{}}
+	e := &exclusions{ofAll: patternSet{plainPaths: map[string]bool{}}, ofFolders: patternSet{plainPaths: map[string]bool{}}}
 	for _, pattern := range patterns {
-		pattern = filepath.ToSlash(pattern)
-		switch {
-		case !strings.Contains(strings.TrimSuffix(pattern, "/"), "/"):
-			e.names = append(e.names, segments(pattern))
-		case strings.ContainsAny(quotedPattern.ReplaceAllString(pattern, ""), `*?[\`):
-			e.paths = append(e.paths, segments(pattern))
-		default:
-			e.plainPaths[normalize(quotedPattern.ReplaceAllString(pattern, "$1"))] = true
+		if folder, isFolder := strings.CutSuffix(filepath.ToSlash(pattern), "/"); isFolder {
+			e.ofFolders.add(folder)
+		} else {
+			e.ofAll.add(filepath.ToSlash(pattern))
 		}
 	}
 	return e
 }
 
-func (e *exclusions) hasPath(name string) bool {
-	return e.plainPaths[normalize(name)] || matchesAny(e.paths, segments(name))
+func (p *patternSet) add(pattern string) {
+	switch {
+	case !strings.Contains(pattern, "/"):
+		p.names = append(p.names, toGlob(pattern))
+	case strings.ContainsAny(quotedPattern.ReplaceAllString(pattern, ""), `*?[\`):
+		p.paths = append(p.paths, toGlob(pattern))
+	default:
+		p.plainPaths[normalize(quotedPattern.ReplaceAllString(pattern, "$1"))] = true
+	}
+}
+
+func (p *patternSet) matches(folder, file string) bool {
+	inFolder, _ := filepath.Rel(folder, file) // the file was found in the folder
+	return matchesAny(p.names, filepath.Base(file)) || p.hasPath(normalize(inFolder)) || p.hasPath(normalize(file))
+}
+
+func (p *patternSet) hasPath(name string) bool {
+	return p.plainPaths[name] || matchesAny(p.paths, name)
+}
+
+func matchesAny(globs []string, name string) bool {
+	return slices.ContainsFunc(globs, func(glob string) bool { return doublestar.MatchUnvalidated(glob, name) })
 }
 
 func (s *Source) excludes(folder, file string) bool {
 	if s.exclusions == nil {
 		s.exclusions = parseExclusions(s.Exclude)
 	}
-	inFolder, _ := filepath.Rel(folder, file) // the file was found in the folder
-	return matchesAny(s.exclusions.names, []string{filepath.Base(file)}) || s.exclusions.hasPath(inFolder) || s.exclusions.hasPath(file)
+	return s.exclusions.ofAll.matches(folder, file) || (s.exclusions.ofFolders.matches(folder, file) && isFolder(file))
+}
+
+func isFolder(name string) bool {
+	info, err := os.Stat(name)
+	return err == nil && info.IsDir()
 }
 
 // ExcludesBelow reports whether a walk of one of the folders leaves out a file.
@@ -78,20 +115,3 @@ func (s *Source) ExcludesBelow(folders []string, file string) bool {
 func normalize(name string) string { return strings.Trim(path.Clean(filepath.ToSlash(name)), "/") }
 
 func segments(name string) []string { return strings.Split(normalize(name), "/") }
-
-func matchesAny(patterns [][]string, names []string) bool {
-	return slices.ContainsFunc(patterns, func(pattern []string) bool { return matches(pattern, names) })
-}
-
-func matches(pattern, names []string) bool {
-	switch {
-	case len(pattern) == 0:
-		return len(names) == 0
-	case pattern[0] == "**":
-		return matches(pattern[1:], names) || len(names) > 0 && matches(pattern, names[1:])
-	case len(names) == 0:
-		return false
-	}
-	matched, _ := path.Match(pattern[0], names[0]) // Validate reports a malformed pattern
-	return matched && matches(pattern[1:], names[1:])
-}
