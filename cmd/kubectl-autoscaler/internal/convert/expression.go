@@ -174,6 +174,7 @@ var binaryOperators = map[string]operator{
 func (e *expression) binary(n *ast.BinaryNode) operand {
 	if n.Operator == "??" {
 		// The right side applies only while a trigger fails, and an AutoScaler then keeps the count.
+		e.operators = append(e.operators, n.Operator)
 		return e.translate(n.Left)
 	}
 	op, known := binaryOperators[n.Operator]

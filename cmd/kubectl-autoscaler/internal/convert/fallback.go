@@ -15,6 +15,14 @@ type kedaFallback struct {
 	Behavior         string `json:"behavior"`
 }
 
+// wakeNoteKind asks for a review of a wake on failure if the fallback rules it out, and it is not just KEDA's default.
+func (f *kedaFallback) wakeNoteKind() NoteKind {
+	if f != nil && (f.Replicas < 1 || f.Behavior == "currentReplicas" || f.Behavior == "currentReplicasIfLower") {
+		return NeedsReview
+	}
+	return General
+}
+
 // The API's limits for fallback.afterSeconds.
 const (
 	minFallbackSeconds = 15
@@ -33,6 +41,10 @@ func (d *Draft) setFallback(s *scaledObjectSpec) {
 	}
 	if len(d.Profiles) == 0 {
 		d.note(Remark, "fallback is left out, because the draft has no metric that KEDA would apply it to.")
+		return
+	}
+	if f.Replicas < 1 && s.wantsZero() {
+		d.note(NeedsReview, "With fallback.replicas: 0, KEDA scales the workload to zero while its triggers fail. The draft keeps it running.")
 		return
 	}
 	switch behavior := cmp.Or(f.Behavior, "static"); behavior {

@@ -63,6 +63,9 @@ func (d *Draft) noteFormula(f *formula, m scalingModifiers) {
 	if f.uses("/") {
 		d.note(NeedsReview, "The formula divides by a trigger. If that is 0 while the dividend is not, the draft keeps the count, whereas KEDA's result is undefined.")
 	}
+	if f.uses("??") {
+		d.note(NeedsReview, "The right side of ?? is left out of the formula. KEDA can use it while a trigger fails, whereas the draft keeps the count.")
+	}
 	d.note(Remark, `scalingModifiers have become the metric "formula". As under KEDA, their target replaces those of the triggers.`)
 	if d.scalesToZero() {
 		d.note(Remark, "As under KEDA, scalingModifiers.activationTarget replaces the activation thresholds of the triggers.")

@@ -57,7 +57,16 @@ func (d *Draft) fromHPASpec(metadata *metav1.ObjectMeta, hpa *autoscalingv2.Hori
 	}
 	d.setBehavior(hpa.Behavior)
 	d.noteWakeOnFailure(NeedsReview)
+	d.noteWakeDespiteBehavior()
 	return d.addAlwaysOn()
+}
+
+// noteWakeDespiteBehavior is for an HPA, whose behavior also applies at 0 replicas.
+func (d *Draft) noteWakeDespiteBehavior() {
+	b := d.AutoScaler.Spec.Behavior
+	if d.scalesToZero() && b != nil && b.ScaleUp != nil && b.ScaleUp.SelectPolicy == v1alpha1.SelectDisabled {
+		d.note(NeedsReview, "With scaleUp.selectPolicy: Disabled, the HPA leaves the workload at 0, but the draft wakes it. To keep it at 0, set paused: true.")
+	}
 }
 
 func cpuUtilization(percent int32) autoscalingv2.MetricSpec {
