@@ -14,7 +14,7 @@ import (
 // readSeveral returns a text such as "web 1000000=0.5" for each point.
 func readSeveral(r io.Reader) (points []string, err error) {
 	var pod string
-	for row, err := range readJSON(r, nil, func(l Labels) { pod = l["pod"] }, func(string) {}) {
+	for row, err := range readJSON(r, maxResponseBytes, nil, func(l Labels) { pod = l["pod"] }, func(string) {}) {
 		if err != nil {
 			return points, err
 		}

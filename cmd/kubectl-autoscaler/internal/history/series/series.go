@@ -27,7 +27,13 @@ type (
 const (
 	// maxValueBytes limits the input for one row, or before the first row.
 	maxValueBytes = 1 << 20
-	day           = 24 * int64(time.Hour/time.Microsecond)
+	// maxFileBytes is the limit of a CSV file too.
+	maxFileBytes = 1 << 30
+	// maxResponseBytes and maxSeries allow for a day of 5,000 pods that are replaced three times. The callers keep what
+	// they read in memory.
+	maxResponseBytes = 256 << 20
+	maxSeries        = 20_000
+	day              = 24 * int64(time.Hour/time.Microsecond)
 	// maxGap catches timestamps in the wrong unit.
 	maxGap = 366 * day
 	// maxTime is the end of the year 9999, the last that RFC 3339 can write.
@@ -36,9 +42,12 @@ const (
 
 var errTooLong = errors.New("is longer than 1 MiB for one value; is this a recording of a metric?")
 
-// limitedReader fails if the decoder reads more than maxValueBytes without producing a row.
+var errTooManySeries = fmt.Errorf("has more than %d series; narrow or aggregate the query, or pass the total load with --load", maxSeries)
+
+// limitedReader fails if the decoder reads more than limit, or more than maxValueBytes without producing a row.
 type limitedReader struct {
-	r io.Reader
+	r     io.Reader
+	limit int64
 	// read is the current offset, and mark is the offset of the last row.
 	read, mark int64
 	err        error
@@ -47,7 +56,11 @@ type limitedReader struct {
 func (b *limitedReader) Read(p []byte) (int, error) {
 	if b.read-b.mark > maxValueBytes {
 		b.err = errTooLong
-		return 0, errTooLong
+	} else if b.read > b.limit {
+		b.err = fmt.Errorf("is larger than %d MiB; use a longer step", b.limit>>20)
+	}
+	if b.err != nil {
+		return 0, b.err
 	}
 	n, err := b.r.Read(p[:min(len(p), 64<<10)])
 	b.read += int64(n)

@@ -53,7 +53,7 @@ type Query struct {
 	PointsPerQuery int
 	// Series selects a series. If nil, there must be exactly one.
 	Series Labels
-	// OnSeries, if set, accepts any number of series, and is called before the rows of each. The rows are then
+	// OnSeries, if set, accepts several series, and is called before the rows of each. The rows are then
 	// in order only within a series.
 	OnSeries func(Labels)
 }
@@ -106,9 +106,9 @@ func (s *Server) queryRange(ctx context.Context, q Query, from, to time.Time, wa
 	request := prometheus.RangeQuery{Endpoint: s.name, Expr: q.Expr, Start: from, End: to, Step: q.Step}
 	read := func(body io.Reader) Rows {
 		if q.OnSeries != nil {
-			return readJSON(body, nil, q.OnSeries, warn)
+			return readJSON(body, maxResponseBytes, nil, q.OnSeries, warn)
 		}
-		return checkRange(ReadJSON(body, q.Series, warn), from, to, q.Step)
+		return checkRange(readJSON(body, maxResponseBytes, q.Series, nil, warn), from, to, q.Step)
 	}
 	return func(yield func(Row, error) bool) {
 		for retries := 0; ; retries++ {
