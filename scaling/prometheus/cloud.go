@@ -50,6 +50,12 @@ const googleScope = "https://www.googleapis.com/auth/monitoring.read"
 
 // SetDirectory makes relative file names relative to a directory.
 func (c *CloudCredentials) SetDirectory(dir string) {
+	for _, f := range c.fileFields() {
+		*f = config.JoinDir(dir, *f)
+	}
+}
+
+func (c *CloudCredentials) fileFields() []*string {
 	var files []*string
 	if a := c.AzureAD; a != nil && a.Certificate != nil {
 		files = append(files, &a.Certificate.CertificatePath, &a.Certificate.CertificateKeyPath)
@@ -60,9 +66,7 @@ func (c *CloudCredentials) SetDirectory(dir string) {
 	if c.GoogleIAM != nil {
 		files = append(files, &c.GoogleIAM.CredentialsFile)
 	}
-	for _, f := range files {
-		*f = config.JoinDir(dir, *f)
-	}
+	return files
 }
 
 // validate returns every fault, each with its field. It sets the defaults of azuread.

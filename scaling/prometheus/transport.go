@@ -27,6 +27,9 @@ const (
 
 // newTransport returns the HTTP transport of an endpoint, with its parameters and credentials.
 func newTransport(e *Endpoint) (http.RoundTripper, error) {
+	if err := e.checkFiles(); err != nil {
+		return nil, err
+	}
 	cfg := e.HTTPClientConfig
 	if e.Transport != nil {
 		headers := cmp.Or(cfg.HTTPHeaders, &config.Headers{})
