@@ -5,16 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
-	"os"
 	"path/filepath"
-	"regexp"
-	"strings"
-
-	"go.yaml.in/yaml/v2"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/binding/workload"
+	"example.com/platform/autoscale-operator/cmd/internal/yamlinput"
 	"example.com/platform/autoscale-operator/scaling/prometheus"
 	"example.com/platform/autoscale-operator/webhook/rules"
 )
@@ -48,7 +44,7 @@ func Default() *Config {
 
 // Load reads a configuration file. Unknown fields are errors.
 func Load(path string) (*Config, error) {
-	data, err := os.ReadFile(path) //nolint:gosec // the file that the administrator named
+	data, err := yamlinput.ReadFile(path)
 	if err != nil {
 		return nil, err
 	}
@@ -59,8 +55,8 @@ func Load(path string) (*Config, error) {
 // refers to are relative to it.
 func Parse(path string, data []byte) (*Config, error) {
 	c := Default()
-	if err := yaml.UnmarshalStrict(data, c); err != nil {
-		return nil, fmt.Errorf("%s: %w", path, withoutTypes(err))
+	if err := yamlinput.Decode(data, c); err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
 	}
 	if c.Managers == nil {
 		c.Managers = binding.DefaultManagers()
@@ -72,14 +68,6 @@ func Parse(path string, data []byte) (*Config, error) {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
 	return c, nil
-}
-
-// goTypes are the parts of an error of the YAML package that name types of this program.
-var goTypes = regexp.MustCompile(`(not found|already set) in (type|map|struct) \S+|^yaml: (unmarshal errors:)?\s*`)
-
-func withoutTypes(err error) error {
-	text := goTypes.ReplaceAllString(err.Error(), "$1")
-	return errors.New(strings.Join(strings.Fields(strings.ReplaceAll(text, "\n", ";")), " "))
 }
 
 func (c *Config) validate() error {

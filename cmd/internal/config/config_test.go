@@ -87,7 +87,7 @@ rules: [{name: a, action: Deny, expression: "true", message: m, messageExpressio
 
 func TestLoad(t *testing.T) {
 	t.Run("needs no endpoint", func(t *testing.T) {
-		for _, content := range []string{"", "endpoints: []"} {
+		for _, content := range []string{"", "endpoints: []", "# comment\n---\nendpoints: []\n---\n"} {
 			c, err := load(t, content)
 			require.NoError(t, err)
 			assert.Empty(t, c.EndpointNames())
@@ -111,7 +111,18 @@ func TestAMistakeIsNamedWithItsPlace(t *testing.T) {
 		"an unknown field":          {anEndpoint + "limits: {maxReplica: 5}", "line 2: field maxReplica not found"},
 		"two of them":               {anEndpoint + "limit: 1\nrule: []", "line 2: field limit not found; line 3: field rule not found"},
 		"a field twice":             {anEndpoint + "managers: [{group: a, group: b}]", "line 2: field group already set"},
-		"another type":              {anEndpoint + "managers: {group: example.com}", "line 2: cannot unmarshal !!map into"},
+		"another type":              {anEndpoint + "managers: {group: example.com}", "managers: must be a list"},
+		"a word for a number":       {"limits: {maxReplicas: many}", "limits.maxReplicas: must be a whole number"},
+		"a map for a number":        {"limits: {maxReplicas: {a: 1}}", "limits.maxReplicas: must be a whole number"},
+		"a number for a map":        {"limits: 5", "limits: must be a map"},
+		"a huge number":             {"limits: {maxReplicas: 9999999999}", "limits.maxReplicas: the number is out of range"},
+		"a word for a switch":       {"markPods: enabled", "markPods: must be true or false"},
+		"a list for a secret":       {"endpoints: [{name: a}, {basic_auth: {password: [secret@]}}]", "endpoints[1].basic_auth.password: must be a string"},
+		"a word for a default":      {"defaults: {pollIntervalSeconds: 30s}", "defaults.pollIntervalSeconds: must be a whole number"},
+		"a list for the file":       {"- a", "config.yaml: must be a map"},
+		"two documents":             {anEndpoint + "---\nlimits: {maxReplicas: 5}", "several YAML documents"},
+		"a large file":              {strings.Repeat("# comment\n", 1<<19), "larger than 3 MiB"},
+		"aliases of a long text":    {"defaults: {a: &a " + strings.Repeat("x", 1<<20) + ", b: [*a, *a, *a]}", "with its aliases expanded"},
 		"a limit of 0":              {anEndpoint + "limits: {maxReplicas: 0}", "limits.maxReplicas: must be from 1 to 100000"},
 		"a limit above the API's":   {anEndpoint + "limits: {maxReplicas: 100001}", "limits.maxReplicas: must be from 1 to 100000"},
 		"an unknown default":        {anEndpoint + "defaults: {behavior: {scaleOut: 1}}", `unknown field "behavior.scaleOut"`},

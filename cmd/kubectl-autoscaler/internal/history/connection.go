@@ -1,19 +1,19 @@
 package history
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 
+	"github.com/prometheus/common/config"
 	"github.com/spf13/pflag"
-	"go.yaml.in/yaml/v2"
 
+	"example.com/platform/autoscale-operator/cmd/internal/yamlinput"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history/series"
 	"example.com/platform/autoscale-operator/scaling/prometheus"
 )
@@ -29,7 +29,7 @@ func (f *Connection) AddFlags(flags *pflag.FlagSet) {
 	flags.StringVar(&f.tokenFile, "prometheus-token-file", "", "File with a bearer token for --prometheus.")
 	flags.StringVar(&f.caFile, "prometheus-ca-file", "", "File with the CA certificate to trust for --prometheus.")
 	flags.StringArrayVar(&f.headers, "prometheus-header", nil, "HTTP header for --prometheus, such as 'X-Scope-OrgID: shop'. Can be repeated.")
-	flags.StringVar(&f.file, "prometheus-config", "", "YAML file with more settings for --prometheus, such as oauth2, sigv4 or params, in the format of an endpoint in the operator's configuration.")
+	cli.OneFileVar(flags, &f.file, "prometheus-config", "YAML file with more settings for --prometheus, such as oauth2, sigv4 or params, in the format of an endpoint in the operator's configuration.")
 }
 
 // Server returns the server at an address, which may contain a user name and a password.
@@ -78,14 +78,10 @@ func (f *Connection) endpoint() (*prometheus.Endpoint, error) {
 	if err != nil {
 		return nil, fmt.Errorf("--prometheus-config: %w", err)
 	}
-	if f.tokenFile != "" {
-		if _, err := os.Stat(f.tokenFile); err != nil { // reading it would drain a pipe
-			return nil, fmt.Errorf("--prometheus-token-file: %w", err)
-		}
+	if err := f.useFiles(endpoint); err != nil {
+		return nil, err
 	}
 	settings := &endpoint.HTTPClientConfig
-	settings.BearerTokenFile = cmp.Or(f.tokenFile, settings.BearerTokenFile)
-	settings.TLSConfig.CAFile = cmp.Or(f.caFile, settings.TLSConfig.CAFile)
 	if settings.ProxyURL.URL == nil {
 		settings.ProxyFromEnvironment = true
 	}
@@ -103,8 +99,35 @@ func (f *Connection) endpoint() (*prometheus.Endpoint, error) {
 	return endpoint, nil
 }
 
-// goTypeName matches the part of a YAML error that means nothing to a user.
-var goTypeName = regexp.MustCompile(` in type \S+`)
+// useFiles applies the flags for the token and the certificate authority.
+func (f *Connection) useFiles(endpoint *prometheus.Endpoint) error {
+	settings := &endpoint.HTTPClientConfig
+	if f.tokenFile != "" {
+		file, text, err := fileOrText(f.tokenFile)
+		if err != nil {
+			return fmt.Errorf("--prometheus-token-file: %w", err)
+		}
+		settings.BearerTokenFile, settings.BearerToken = file, config.Secret(text)
+	}
+	if f.caFile != "" {
+		file, text, err := fileOrText(f.caFile)
+		if err != nil {
+			return fmt.Errorf("--prometheus-ca-file: %w", err)
+		}
+		settings.TLSConfig.CAFile, settings.TLSConfig.CA = file, text
+	}
+	return nil
+}
+
+// fileOrText returns the text of a pipe, which can be read only once. It leaves a regular file to the client, which
+// notices when a token is renewed.
+func fileOrText(path string) (file, text string, err error) {
+	if info, err := os.Stat(path); err != nil || info.Mode().IsRegular() {
+		return path, "", err
+	}
+	content, err := yamlinput.ReadFile(path)
+	return "", strings.TrimSpace(string(content)), err
+}
 
 // readEndpoint returns the defaults if the path is empty.
 func readEndpoint(path string) (*prometheus.Endpoint, error) {
@@ -112,12 +135,12 @@ func readEndpoint(path string) (*prometheus.Endpoint, error) {
 	if path == "" {
 		return endpoint, nil
 	}
-	data, err := os.ReadFile(path) //nolint:gosec // the file that the user named
+	data, err := yamlinput.ReadFile(path)
 	if err != nil {
 		return nil, err
 	}
-	if err := yaml.UnmarshalStrict(data, endpoint); err != nil {
-		return nil, fmt.Errorf("%s: %s", path, goTypeName.ReplaceAllString(err.Error(), ""))
+	if err := yamlinput.Decode(data, endpoint); err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
 	}
 	endpoint.SetDirectory(filepath.Dir(path))
 	return endpoint, nil

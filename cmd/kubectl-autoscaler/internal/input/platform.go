@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/decode"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/installation"
 )
@@ -30,7 +31,7 @@ type PlatformFlags struct {
 
 // AddFlags registers --config and --prometheus-label.
 func (f *PlatformFlags) AddFlags(flags *pflag.FlagSet) {
-	flags.StringVar(&f.config, "config", "", "Helm values of the operator's chart, or its configuration file, for the defaults, limits and label matchers.")
+	cli.OneFileVar(flags, &f.config, "config", "Helm values of the operator's chart, or its configuration file, for the defaults, limits and label matchers.")
 	flags.StringArrayVar(&f.labelMatchers, "prometheus-label", nil, "Label to add to the queries for CPU and memory, such as cluster=eu, if Prometheus has several clusters. Can be repeated.")
 }
 

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/yaml"
 
+	"example.com/platform/autoscale-operator/cmd/internal/yamlinput"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/manifest"
 )
 
@@ -128,7 +129,7 @@ func (k fluxKustomization) deployer() deployer {
 	}
 	for _, p := range k.Patches {
 		var operations []struct{ Op, Path string }
-		if manifest.CheckAliases([]byte(p.Patch)) != nil || yaml.Unmarshal([]byte(p.Patch), &operations) != nil {
+		if yamlinput.Check([]byte(p.Patch)) != nil || yaml.Unmarshal([]byte(p.Patch), &operations) != nil {
 			continue // it is not a JSON patch
 		}
 		for _, operation := range operations {

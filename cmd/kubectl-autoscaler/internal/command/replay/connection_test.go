@@ -48,6 +48,7 @@ func TestPrometheusConnection(t *testing.T) {
 	settings := func(text string) string { return "--prometheus-config=" + file(t, "endpoint.yaml", text) }
 	endpoint := settings(fmt.Sprintf("{name: main, url: 'http://in-cluster.invalid', authorization: {credentials_file: %q}, http_headers: {X-Scope-OrgID: {values: [shop]}}}",
 		filepath.Join("..", filepath.Base(filepath.Dir(tokenFile)), "token")))
+	large := strings.Repeat("#", 3<<20+1)
 	withPassword := strings.Replace(secured.URL, "://", "://me:hunter2@", 1)
 
 	for name, c := range map[string]struct {
@@ -67,6 +68,11 @@ func TestPrometheusConnection(t *testing.T) {
 		"says that the URL must not end in the API's path":         {secured.URL + "/api/v1/", []string{ca, token}, "remove /api/v1"},
 		"rejects a header without a value":                         {secured.URL, []string{"--prometheus-header=hunter2"}, "a name, a colon and a value"},
 		"rejects an unknown setting":                               {secured.URL, []string{settings("token: x")}, "field token not found\n"},
+		"names a setting of the wrong type":                        {secured.URL, []string{settings("tls_config: {insecure_skip_verify: always}")}, "tls_config.insecure_skip_verify: must be true or false"},
+		"rejects two files of settings":                            {secured.URL, []string{ca, settings("{}"), endpoint}, "takes only one file"},
+		"rejects large settings":                                   {secured.URL, []string{settings(large)}, "larger than 3 MiB"},
+		"rejects a large token":                                    {secured.URL, []string{ca, "--prometheus-token-file=" + file(t, "large", large)}, "larger than 3 MiB"},
+		"rejects a large CA file":                                  {secured.URL, []string{"--prometheus-ca-file=" + file(t, "large", large)}, "larger than 3 MiB"},
 		"rejects two kinds of credentials":                         {withPassword, []string{token}, "at most one of"},
 	} {
 		t.Run(name, func(t *testing.T) {

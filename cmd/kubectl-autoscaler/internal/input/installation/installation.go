@@ -13,7 +13,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/charts"
-	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/manifest"
+	"example.com/platform/autoscale-operator/cmd/internal/yamlinput"
 )
 
 // subchartKey is where the values of a parent chart have ours.
@@ -49,9 +49,12 @@ func Read(path string) (*Installation, error) {
 	if path == "" {
 		return &Installation{}, nil
 	}
-	text, err := manifest.ReadNamedFile(path)
+	text, err := yamlinput.ReadFile(path)
 	if err != nil {
 		return nil, err
+	}
+	if err := yamlinput.CheckSingle(text); err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
 	}
 	in := &Installation{Path: path, Config: text}
 	defaults, err := defaultValues()
@@ -59,7 +62,7 @@ func Read(path string) (*Installation, error) {
 		return nil, fmt.Errorf("the chart's default values: %w", err)
 	}
 	var given values
-	_ = yaml.Unmarshal(text, &given) // the parser of the configuration reports invalid YAML
+	_ = yaml.Unmarshal(text, &given) // the parser of the configuration reports a document that is not a map
 	own, isSubchart := given[subchartKey].(values)
 	if isSubchart {
 		given = own

@@ -8,10 +8,12 @@ import (
 
 	"sigs.k8s.io/kustomize/kyaml/filesys"
 
+	"example.com/platform/autoscale-operator/cmd/internal/yamlinput"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/manifest"
 )
 
-// maxReads ends a build whose bases multiply, as when each includes the next one twice.
+// maxReads limits the files of a build, and the documents in them. It ends a build whose bases multiply, as when
+// each includes the next one twice.
 const maxReads = 20_000
 
 // fileSystem is the disk as Kustomize sees it during one build.
@@ -20,6 +22,10 @@ type fileSystem struct {
 	// allowed has the kustomizations that were checked, by folder.
 	allowed map[string]*kustomization
 	reads   int
+	// total limits what Kustomize parses, since it holds all of it in memory.
+	total yamlinput.Total
+	// refusal names the file that exceeded a limit. Kustomize would bury it in its own guesses.
+	refusal error
 }
 
 func newFileSystem(all []*kustomization) *fileSystem {
@@ -43,8 +49,20 @@ func (f *fileSystem) ReadFile(path string) ([]byte, error) {
 		return nil, &fs.PathError{Op: "read", Path: path, Err: errors.New("it is not a base of this kustomization")}
 	}
 	text, err := manifest.ReadFile(path)
-	if err == nil {
-		err = manifest.CheckAliases(text)
+	if err != nil {
+		return nil, err
 	}
-	return text, err
+	if err := f.measure(text); err != nil {
+		f.refusal = fmt.Errorf("%s: %w", path, err)
+		return nil, f.refusal
+	}
+	return text, nil
+}
+
+func (f *fileSystem) measure(text []byte) error {
+	err := f.total.Add(text)
+	if f.total.Documents > maxReads {
+		return fmt.Errorf("the kustomization has more than %d documents", maxReads)
+	}
+	return err
 }

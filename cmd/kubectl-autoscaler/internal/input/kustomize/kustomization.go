@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/kustomize/api/types"
 	"sigs.k8s.io/yaml"
 
+	"example.com/platform/autoscale-operator/cmd/internal/yamlinput"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/manifest"
 )
 
@@ -45,6 +46,8 @@ type kustomization struct {
 	hasCharts bool
 	// namespace is that of all its objects, or empty if only rendering can tell.
 	namespace string
+	// ownAffixes come from its fields and its transformers.
+	ownAffixes manifest.Affixes
 	// counts are the entries of its replicas field. patchedCounts caches the method of that name.
 	counts        []count
 	patchedCounts map[string][]manifest.Position
@@ -97,6 +100,7 @@ func (l *loader) load(dir string) *kustomization {
 		return k
 	}
 	k.isComponent = spec.Kind == types.ComponentKind
+	k.ownAffixes = manifest.Affixes{Prefix: spec.NamePrefix, Suffix: spec.NameSuffix}
 	// If an invalid kustomization lists nothing, its references cannot show whether it concerns us.
 	if err := cmp.Or(k.err, spec.CheckEmpty()); err != nil && len(spec.Resources)+len(spec.Components) == 0 {
 		k.failToRead(err)
@@ -137,7 +141,7 @@ func (k *kustomization) failToRead(err error) {
 func (l *loader) parse(k *kustomization) *types.Kustomization {
 	text, err := manifest.ReadFile(k.file)
 	if err == nil {
-		err = manifest.CheckAliases(text)
+		err = yamlinput.Check(text)
 	}
 	k.isOurs = l.source.Mentions(text)
 	if err == nil {
@@ -335,7 +339,7 @@ func strategicMergePatch(k *kustomization, entry types.PatchStrategicMerge) type
 }
 
 func (l *loader) addPatch(k *kustomization, patch types.Patch) {
-	if err := manifest.CheckAliases([]byte(patch.Patch)); err != nil {
+	if err := yamlinput.Check([]byte(patch.Patch)); err != nil {
 		k.fail(err)
 	}
 	if patch.Path == "" {
@@ -365,10 +369,14 @@ func (l *loader) addTransformer(k *kustomization, entry string) {
 	}
 	for _, config := range configs {
 		l.addTransformerPaths(k, config)
+		if config.renamesEveryKind() {
+			k.ownAffixes = k.ownAffixes.Within(manifest.Affixes{Prefix: config.Prefix, Suffix: config.Suffix})
+		}
 	}
 }
 
-// builtinConfig has the fields from which the built-in transformers and generators load files or patches.
+// builtinConfig has the fields from which the built-in transformers and generators load files or patches, and
+// those by which they rename.
 type builtinConfig struct {
 	types.KvPairSources `json:",inline"`
 	Kind                string                      `json:"kind"`
@@ -380,11 +388,14 @@ type builtinConfig struct {
 	Patches             string                      `json:"patches"`
 	JSONOp              string                      `json:"jsonOp"`
 	Replacements        []types.ReplacementField    `json:"replacements"`
+	Prefix              string                      `json:"prefix"`
+	Suffix              string                      `json:"suffix"`
+	FieldSpecs          []fieldSpec                 `json:"fieldSpecs"`
 }
 
 // parseBuiltins decodes as Kustomize does, so that both see the same paths.
 func parseBuiltins(text []byte) ([]builtinConfig, error) {
-	if err := manifest.CheckAliases(text); err != nil {
+	if err := yamlinput.Check(text); err != nil {
 		return nil, err
 	}
 	resources, err := provider.NewDefaultDepProvider().GetResourceFactory().SliceFromBytes(text)

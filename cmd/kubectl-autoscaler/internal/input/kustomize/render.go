@@ -1,6 +1,7 @@
 package kustomize
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -74,7 +75,9 @@ func runKustomize(dir string, all []*kustomization) (rendered resmap.ResMap, err
 	// The order is that of kubectl kustomize. Flux lets a kustomization read files outside its folder,
 	// so that is not an error.
 	options := &krusty.Options{Reorder: krusty.ReorderOptionUnspecified, LoadRestrictions: types.LoadRestrictionsNone, PluginConfig: types.DisabledPluginConfig()}
-	return krusty.MakeKustomizer(options).Run(newFileSystem(all), dir)
+	disk := newFileSystem(all)
+	rendered, err = krusty.MakeKustomizer(options).Run(disk, dir)
+	return rendered, cmp.Or(disk.refusal, err)
 }
 
 func (r *renderer) toDocument(k *kustomization, all []*kustomization, object *resource.Resource) (*manifest.Document, error) {
@@ -98,7 +101,7 @@ func (r *renderer) toDocument(k *kustomization, all []*kustomization, object *re
 		return nil, errors.New("it is not a single object")
 	}
 	d := set.Documents[0]
-	d.Origin = &manifest.Origin{Generator: generator}
+	d.Origin = &manifest.Origin{Generator: generator, Affixes: k.affixes()}
 	if origin != nil && origin.Path != "" {
 		d.Origin.Sources = r.sourcesOf(d, r.paths.real(k.join(origin.Path)), all)
 	}

@@ -17,6 +17,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	kjson "k8s.io/apimachinery/pkg/util/json"
 	"sigs.k8s.io/yaml"
+
+	"example.com/platform/autoscale-operator/cmd/internal/yamlinput"
 )
 
 // decode adds the objects of one document. Values come from kubectl's YAML library. The node parser only
@@ -28,8 +30,8 @@ func (s *Source) decode(set *Set, file string, c chunk) {
 				return
 			}
 			v.from.file = file
-			if err := sizeOfJSON(v.text).check(); err != nil {
-				set.addOversized(Position{File: file, Line: v.from.line + 1, Column: v.from.column + 1}, err.Error())
+			if err := yamlinput.CheckJSON(v.text); err != nil {
+				set.addOversized(Position{File: file, Line: v.from.line + 1, Column: v.from.column + 1}, err)
 				continue
 			}
 			// JSON allows tabs as whitespace, but YAML does not.
@@ -47,8 +49,8 @@ func (s *Source) decode(set *Set, file string, c chunk) {
 		set.addError(from.syntaxError(err, c.text))
 		return
 	}
-	if err := checkSize(root); err != nil {
-		set.addOversized(from.position(root), err.Error())
+	if err := yamlinput.CheckNode(root); err != nil {
+		set.addOversized(from.position(root), err)
 		return
 	}
 	if key := nonScalarKey(root); key != nil {

@@ -82,11 +82,6 @@ func ReadFile(path string) ([]byte, error) {
 	if isSpecial(path) {
 		return nil, &fs.PathError{Op: "read", Path: path, Err: errors.New("not a regular file")}
 	}
-	return ReadNamedFile(path)
-}
-
-// ReadNamedFile also reads a pipe, which the user may have named on purpose.
-func ReadNamedFile(path string) ([]byte, error) {
 	file, err := os.Open(path) //nolint:gosec // the file or the folder that the user named
 	if err != nil {
 		return nil, err

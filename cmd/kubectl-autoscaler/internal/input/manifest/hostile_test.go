@@ -10,6 +10,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"example.com/platform/autoscale-operator/cmd/internal/yamlinput"
 )
 
 const head = "apiVersion: v1\nkind: Thing\n"
@@ -72,8 +74,23 @@ func TestHostileInputEndsInAnErrorWithItsPlace(t *testing.T) {
 	}
 }
 
+func TestLargeList(t *testing.T) {
+	for name, data := range map[string]string{"bytes": `"` + strings.Repeat("x", 9000) + `"`, "nodes": "[" + strings.Repeat("1,", 700) + "1]"} {
+		t.Run("says how to split one with too many "+name, func(t *testing.T) {
+			item := `{"apiVersion":"v1","kind":"Thing","data":` + data + "}"
+
+			set := read(t, `{"apiVersion":"v1","kind":"List","items":[`+strings.Repeat(item+",", 389)+item+"]}")
+
+			require.Len(t, set.Errors, 1)
+			assert.NotContains(t, set.Errors[0].Message, "API server")
+			assert.Contains(t, set.Errors[0].Message, `jq -r '.items[] | "---", tojson'`)
+			assert.Len(t, read(t, strings.Repeat("---\n"+item+"\n", 390)).Documents, 390, "the output of that command")
+		})
+	}
+}
+
 func TestAsManyLevelsAsAreAllowedAreRead(t *testing.T) {
-	inside := strings.Repeat("[", maxDepth-1) + strings.Repeat("]", maxDepth-1)
+	inside := strings.Repeat("[", yamlinput.MaxDepth-1) + strings.Repeat("]", yamlinput.MaxDepth-1)
 	for _, text := range []string{head + "data: " + inside, `{"apiVersion":"v1","kind":"Thing","data":` + inside + "}"} {
 		set := read(t, text)
 		assert.Empty(t, set.Errors)

@@ -8,6 +8,8 @@ import (
 
 	"go.yaml.in/yaml/v3"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"example.com/platform/autoscale-operator/cmd/internal/yamlinput"
 )
 
 // Position is a location in a file. Line 0 means the whole file.
@@ -161,8 +163,8 @@ func (s *Source) IsOptional(apiVersion, kind string) bool {
 	return s.Optional != nil && s.Optional(apiVersion, kind)
 }
 
-// MaxDocument is the API server's request size limit. It applies before and after aliases are expanded.
-const MaxDocument = 3 << 20
+// MaxDocument applies before and after aliases are expanded.
+const MaxDocument = yamlinput.MaxBytes
 
 // MaxObjects applies to all files together, maxFileErrors to each file.
 const (

@@ -1,8 +1,6 @@
 package manifest
 
 import (
-	"bytes"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"strconv"
@@ -10,77 +8,6 @@ import (
 
 	"go.yaml.in/yaml/v3"
 )
-
-// maxNodes limits the nodes of a document after aliases are expanded. The largest real objects have about
-// 200,000, while a malicious one of the same size could have a million.
-const maxNodes = 1 << 18
-
-var errTooManyNodes = fmt.Errorf("the document has more than %d keys, values and items", maxNodes)
-
-// maxDepth limits nesting. A large CustomResourceDefinition has about 60 levels.
-const maxDepth = 200
-
-var errTooDeep = fmt.Errorf("the document has more than %d levels of fields and items", maxDepth)
-
-// size measures a node with its aliases expanded.
-type size struct{ bytes, nodes, depth int }
-
-// sizeOfJSON stops as soon as a limit is exceeded. It is cheaper than building nodes.
-func sizeOfJSON(text []byte) size {
-	tokens := json.NewDecoder(bytes.NewReader(text))
-	var total size
-	for depth := 0; ; {
-		token, err := tokens.Token()
-		if err != nil || total.nodes > maxNodes || total.depth > maxDepth {
-			return total
-		}
-		switch token {
-		case json.Delim(']'), json.Delim('}'):
-			depth--
-			continue
-		case json.Delim('['), json.Delim('{'):
-			depth++
-		}
-		total.nodes++
-		total.depth = max(total.depth, depth)
-	}
-}
-
-// checkSize rejects alias bombs, in which a few lines expand to terabytes.
-func checkSize(root *yaml.Node) error {
-	total, err := (&sizes{known: map[*yaml.Node]size{}}).of(root)
-	if err != nil {
-		return err
-	}
-	return total.check()
-}
-
-// CheckAliases rejects YAML that is small but expands beyond the limits, before another library expands it.
-func CheckAliases(text []byte) error {
-	if !bytes.Contains(text, []byte("&")) {
-		return nil
-	}
-	decoder := yaml.NewDecoder(bytes.NewReader(text))
-	var document yaml.Node
-	for decoder.Decode(&document) == nil { // the caller's parser reports invalid YAML
-		if err := checkSize(&document); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func (s size) check() error {
-	switch {
-	case s.bytes > MaxDocument:
-		return fmt.Errorf("with its aliases expanded the document is larger than %d MiB, the API server's limit", MaxDocument>>20)
-	case s.nodes > maxNodes:
-		return errTooManyNodes
-	case s.depth > maxDepth:
-		return errTooDeep
-	}
-	return nil
-}
 
 // nonScalarKey returns the first key that is a list or a map. YAML allows these, but JSON does not.
 func nonScalarKey(n *yaml.Node) *yaml.Node {
@@ -93,45 +20,6 @@ func nonScalarKey(n *yaml.Node) *yaml.Node {
 		}
 	}
 	return nil
-}
-
-// visiting marks an anchor that is being measured, to detect cycles.
-var visiting = size{bytes: -1}
-
-// sizes caches the sizes of anchored nodes.
-type sizes struct{ known map[*yaml.Node]size }
-
-func (s *sizes) of(n *yaml.Node) (size, error) {
-	if n.Kind == yaml.AliasNode {
-		n = n.Alias
-	}
-	if n.Anchor != "" {
-		switch known, found := s.known[n]; {
-		case found && known == visiting:
-			return size{}, fmt.Errorf("the anchor %q contains itself", n.Anchor)
-		case found:
-			return known, nil
-		}
-		s.known[n] = visiting
-	}
-	total := size{bytes: len(n.Value) + 1, nodes: 1}
-	if n.Kind != yaml.ScalarNode {
-		total.depth = 1
-	}
-	for _, child := range n.Content {
-		more, err := s.of(child)
-		if err != nil {
-			return size{}, err
-		}
-		// Saturate just above the limit to avoid overflow.
-		total.bytes = min(total.bytes+more.bytes, MaxDocument+1)
-		total.nodes = min(total.nodes+more.nodes, maxNodes+1)
-		total.depth = max(total.depth, more.depth+1)
-	}
-	if n.Anchor != "" {
-		s.known[n] = total
-	}
-	return total, nil
 }
 
 func itemsOf(root *yaml.Node) []*yaml.Node {

@@ -1,6 +1,9 @@
 package manifest
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // Origin leads from a generated object back to the files in which its fields can be corrected.
 type Origin struct {
@@ -12,8 +15,35 @@ type Origin struct {
 	Sources []*Document
 	// Replicas is where the count is set, if none of the sources sets it. It is nil if that is unknown.
 	Replicas *Position
+	// Affixes are what the generator adds to the name of any resource that it lists.
+	Affixes Affixes
 	// IsAlternative is true for one of several renderings, of which any one may be deployed.
 	IsAlternative bool
+}
+
+// Affixes are the namePrefix and the nameSuffix of a kustomization.
+type Affixes struct{ Prefix, Suffix string }
+
+// AddTo renames as Kustomize does.
+func (a Affixes) AddTo(name string) string { return a.Prefix + name + a.Suffix }
+
+// RemoveFrom undoes AddTo.
+func (a Affixes) RemoveFrom(name string) string {
+	return strings.TrimSuffix(strings.TrimPrefix(name, a.Prefix), a.Suffix)
+}
+
+// Within returns the effect of adding these affixes first, and then the outer ones.
+func (a Affixes) Within(outer Affixes) Affixes {
+	return Affixes{Prefix: outer.Prefix + a.Prefix, Suffix: a.Suffix + outer.Suffix}
+}
+
+// IsRenamed reports whether a kustomization or one of its bases has changed the object's name.
+func (d *Document) IsRenamed() bool {
+	o := d.Origin
+	if o == nil {
+		return false
+	}
+	return o.Affixes != Affixes{} || (len(o.Sources) > 0 && o.Sources[0].Object.GetName() != d.Object.GetName())
 }
 
 // Rendering says how a chart has produced an object. The object's file is its template.

@@ -8,6 +8,7 @@ import (
 	"io"
 	"strings"
 
+	"example.com/platform/autoscale-operator/cmd/internal/yamlinput"
 	"example.com/platform/autoscale-operator/internal/textfile"
 )
 
@@ -34,7 +35,7 @@ func newSplitter(in io.Reader) *splitter {
 	return &splitter{in: bufio.NewReaderSize(textfile.NewReader(in), 64<<10)}
 }
 
-var documentTooLarge = fmt.Sprintf("the document is larger than %d MiB, the API server's limit", MaxDocument>>20)
+var documentTooLarge = yamlinput.ErrTooLarge.Error()
 
 var errFileTooLarge = fmt.Errorf("the file is larger than %d MiB", maxFile>>20)
 

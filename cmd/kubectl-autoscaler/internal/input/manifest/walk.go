@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"example.com/platform/autoscale-operator/cmd/internal/yamlinput"
 )
 
 // Stdin is the file name for standard input.
@@ -52,8 +54,15 @@ func (set *Set) addError(at Position, message string) {
 	}
 }
 
+// splitList is for the output of kubectl get, which is one document however many objects it has.
+const splitList = `; if it is a List, split it with kubectl get ... -o json | jq -r '.items[] | "---", tojson'`
+
 // addOversized names a document that is too large, even if it may be skipped.
-func (set *Set) addOversized(at Position, message string) {
+func (set *Set) addOversized(at Position, cause error) {
+	message := cause.Error()
+	if errors.Is(cause, yamlinput.ErrTooLarge) || errors.Is(cause, yamlinput.ErrTooManyNodes) {
+		message += splitList
+	}
 	before := len(set.Errors) + len(set.Notes)
 	set.addError(at, message)
 	if len(set.Errors)+len(set.Notes) == before {
@@ -210,7 +219,7 @@ func (s *Source) readStream(set *Set, name string, in io.Reader) {
 			set.addError(Position{File: name, Line: documents.line}, reason(err))
 			return
 		case c.problem == documentTooLarge:
-			set.addOversized(Position{File: name, Line: c.line, Column: 1}, c.problem)
+			set.addOversized(Position{File: name, Line: c.line, Column: 1}, yamlinput.ErrTooLarge)
 		case c.problem != "":
 			set.addError(Position{File: name, Line: c.line, Column: 1}, c.problem)
 		case isBlank(c.text):
