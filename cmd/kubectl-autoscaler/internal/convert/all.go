@@ -3,6 +3,7 @@ package convert
 import (
 	"context"
 	"slices"
+	"strconv"
 	"strings"
 
 	"example.com/platform/autoscale-operator/binding/workload"
@@ -40,6 +41,7 @@ func All(ctx context.Context, in *input.Listing, with Settings, options lint.Opt
 		for _, f := range around.faults[s.Unstructured] {
 			d.noteFault(f)
 		}
+		d.writeAsResource()
 		r.Drafts = append(r.Drafts, d)
 	}
 	noteSameNames(r.Drafts, around.groups)
@@ -90,7 +92,7 @@ func mergeIdentical(drafts []*Draft) []*Draft {
 	byText := map[string]*Draft{}
 	for _, d := range drafts {
 		manifests, err := (&Draft{AutoScaler: d.AutoScaler, Profiles: d.Profiles}).Manifests()
-		text := d.Source.Reference() + strings.Join(manifests, DocumentSeparator)
+		text := d.Source.Reference() + strconv.FormatBool(d.Kustomization != "") + strings.Join(manifests, DocumentSeparator)
 		first := byText[text]
 		if first == nil || err != nil { // printing the draft reports the error
 			first, d.noteSources = d, map[Note][]input.Object{}

@@ -27,6 +27,8 @@ type Draft struct {
 	AutoScaler *v1alpha1.AutoScaler
 	Profiles   []*v1alpha1.MetricProfile
 	Notes      []Note
+	// Kustomization is the file that rendered the source under another name. The draft is then written as one of its resources.
+	Kustomization string
 	// HPA is the source as autoscaling/v2, or nil for a ScaledObject. Its metrics are in the order of the draft's.
 	HPA *autoscalingv2.HorizontalPodAutoscaler
 	// Behavior is that of the HPA, or of the one that KEDA would create. It may be nil.

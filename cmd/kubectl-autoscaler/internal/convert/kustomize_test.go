@@ -9,6 +9,12 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"sigs.k8s.io/kustomize/api/krusty"
+	"sigs.k8s.io/kustomize/api/resource"
+	"sigs.k8s.io/kustomize/kyaml/filesys"
+	"sigs.k8s.io/yaml"
+
+	"example.com/platform/autoscale-operator/api/v1alpha1"
 )
 
 func TestKustomize(t *testing.T) {
@@ -47,6 +53,70 @@ func TestKustomize(t *testing.T) {
 	t.Run("names the overlay of each of several drafts", func(t *testing.T) {
 		out, _, _ := execute(t, "", "-R", "-f", ".")
 		assert.Contains(t, out, "HorizontalPodAutoscaler prod/web (as rendered by "+filepath.FromSlash("app/prod/kustomization.yaml")+")")
+	})
+}
+
+func TestRenamingKustomization(t *testing.T) {
+	const (
+		deployment = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}}"
+		references = "nameReference: [{kind: Deployment, fieldSpecs: [{kind: AutoScaler, path: spec/targetRef/name}]}, " +
+			"{kind: MetricProfile, fieldSpecs: [{kind: AutoScaler, path: spec/metrics/metricProfileRef}]}]"
+		transformer = "{apiVersion: builtin, kind: PrefixSuffixTransformer, metadata: {name: t}, prefix: t-, fieldSpecs: [{path: metadata/name}]}"
+	)
+	hpa := withMetadata(metric("{type: AverageValue, averageValue: 1}"), "{name: web}")
+	enter := func(t *testing.T, base, overlay string) {
+		t.Helper()
+		t.Chdir(t.TempDir())
+		require.NoError(t, os.CopyFS(".", fstest.MapFS{
+			"base/kustomization.yaml":      {Data: []byte("resources: [web.yaml]\n" + base)},
+			"base/web.yaml":                {Data: []byte(hpa + "---\n" + deployment)},
+			"component/kustomization.yaml": {Data: []byte("{apiVersion: kustomize.config.k8s.io/v1alpha1, kind: Component, nameSuffix: -c}")},
+			"my prod/kustomization.yaml":   {Data: []byte(overlay + "\nresources:\n- ../base\n")},
+			"my prod/references.yaml":      {Data: []byte(references)},
+			"my prod/transformer.yaml":     {Data: []byte(transformer)},
+			"test/kustomization.yaml":      {Data: []byte("{nameSuffix: -test, resources: [../base]}")},
+		}))
+	}
+	for name, tc := range map[string]struct{ base, overlay, want string }{
+		"a suffix":                 {"", "nameSuffix: -prod", "web-prod"},
+		"a prefix and a namespace": {"", "namePrefix: prod-\nnamespace: shop", "prod-web"},
+		"a suffix of its base":     {"nameSuffix: -eu", "", "web-eu"},
+		"the same suffix twice":    {"nameSuffix: -a", "nameSuffix: -a", "web-a-a"},
+		"a component":              {"", "nameSuffix: -prod\ncomponents: [../component]", "web-c-prod"},
+		"a transformer":            {"", "namePrefix: p-\ntransformers: [transformer.yaml]", "t-p-web"},
+		"name references":          {"", "nameSuffix: -prod\nconfigurations: [references.yaml]", "web-prod"},
+	} {
+		t.Run("prints steps that work with "+name, func(t *testing.T) {
+			enter(t, tc.base, tc.overlay)
+			draft, steps, code := execute(t, "", "-f", "my prod", "--metrics=profiles")
+			require.Zero(t, code, steps)
+			assert.Contains(t, steps, "kubectl apply -k 'my prod'\n")
+			assert.NotContains(t, steps, "apply -f")
+			assert.Contains(t, steps, "get autoscaler "+tc.want+" ")
+			assert.Contains(t, steps, "delete hpa "+tc.want+"\n")
+
+			require.NoError(t, os.WriteFile("my prod/draft.yaml", []byte(draft), 0o600))
+			require.NoError(t, os.WriteFile("my prod/kustomization.yaml", []byte(tc.overlay+"\nresources: [../base, draft.yaml]"), 0o600))
+			rendered, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(filesys.MakeFsOnDisk(), "my prod")
+			require.NoError(t, err)
+
+			byKind := map[string]*resource.Resource{}
+			for _, object := range rendered.Resources() {
+				byKind[object.GetKind()] = object
+			}
+			var a v1alpha1.AutoScaler
+			require.NoError(t, yaml.Unmarshal([]byte(byKind["AutoScaler"].MustYaml()), &a))
+			assert.Equal(t, tc.want, a.Name)
+			assert.Equal(t, byKind["Deployment"].GetName(), a.Spec.TargetRef.Name)
+			assert.Equal(t, byKind["MetricProfile"].GetName(), a.Spec.Metrics[0].MetricProfileRef)
+		})
+	}
+	t.Run("says where each of several drafts belongs", func(t *testing.T) {
+		enter(t, "", "nameSuffix: -prod")
+		drafts, steps, _ := execute(t, "", "-R", "-f", ".")
+		assert.Regexp(t, `(?s)resources of my prod.kustomization.yaml, which deploys it as web-prod\..*resources of test.kustomization.yaml, which deploys it as web-test\.`, drafts)
+		assert.Contains(t, drafts, "Do not apply this file as a whole")
+		assert.Contains(t, steps, "kubectl apply -k FOLDER")
 	})
 }
 

@@ -22,7 +22,7 @@ func (d *Draft) Manifests() ([]string, error) {
 		documents = append(documents, text)
 	}
 	text, err := Marshal(d.AutoScaler)
-	return append(documents, d.reviewComments()+text), err
+	return append(documents, d.resourceComment()+d.reviewComments()+text), err
 }
 
 // reviewComments repeats the notes that change behavior, so that the reviewer of the manifest sees them.

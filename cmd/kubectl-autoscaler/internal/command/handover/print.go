@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/convert"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
@@ -67,10 +66,9 @@ func (r *result) writeReport(w io.Writer) {
 		r.writeNotes(w, convert.NoteKind(kind), heading, !hasOneSource && convert.NoteKind(kind) != convert.General)
 	}
 	if isSingle {
-		a := r.Drafts[0].AutoScaler
-		writeSteps(w, a.Namespace, a.Name, workload.KeyOf(a.Spec.TargetRef).BindingName(), strings.Replace(r.Drafts[0].Source.Reference(), "/", " ", 1))
+		stepsFor(r.Drafts[0]).write(w)
 	} else {
-		writeSteps(w, "NAMESPACE", "NAME", "BINDING", "KIND NAME")
+		stepsForSeveral(r.Drafts).write(w)
 	}
 	if !hasOneSource || r.generated+len(r.unrendered) > 0 {
 		r.writeSummary(w)
@@ -101,41 +99,6 @@ func (r *result) writeNotes(w io.Writer, kind convert.NoteKind, heading string, 
 		}
 	}
 	fmt.Fprintln(w)
-}
-
-// writeSteps changes the AutoScaler through its manifest, because the next apply would undo a patch.
-func writeSteps(w io.Writer, namespace, name, binding, old string) {
-	kubectl := "kubectl"
-	if namespace != "" {
-		kubectl += " -n " + namespace
-	}
-	fmt.Fprintf(w, `Next steps. The old autoscaler keeps scaling until step 3, and each step can be undone:
-
-  1. Apply the draft, which is a dry run, and compare it with the old autoscaler (docs/tasks/migration.md).
-       kubectl apply -f draft.yaml
-       %[1]s get autoscaler %[2]s -o wide
-     To try it on recorded load first:
-       kubectl autoscaler replay -f draft.yaml --load load.json --compare hpa
-
-  2. Do not continue until the metrics are valid. Without them, the AutoScaler only holds the count.
-       %[1]s wait autoscaler/%[2]s --for=condition=MetricsAvailable --timeout=60s
-     Set dryRun: false in the manifest and apply it again. The AutoScaler then waits for its turn.
-
-  3. Remove the old autoscaler from your manifests and delete it. The AutoScaler takes over.
-     The dry run could not show what depends on that object: an adapter may stop collecting a metric
-     that no HPA names, and tools that edit it, such as downscalers and Flagger, no longer find it.
-       %[1]s delete %[4]s
-       %[1]s wait autoscaler/%[2]s --for=condition=Bound --timeout=60s
-
-  4. Ten minutes later, check that the metrics are still valid. If they are not, the count is frozen.
-       %[1]s wait autoscaler/%[2]s --for=condition=MetricsAvailable --timeout=60s
-
-To roll back, set dryRun: true in the manifest and apply it. Wait until the guard is open, recreate the old
-autoscaler, and delete the AutoScaler.
-       %[1]s wait scalebinding/%[3]s --for=jsonpath='{.spec.guard}'=Open --timeout=60s
-
-If a manifest or chart sets the replica count of the workload, see docs/tasks/gitops.md.
-`, kubectl, name, binding, old)
 }
 
 // firstSourceWith names a source that has a note of the kind. The draft must have such a note.
