@@ -63,6 +63,8 @@ type ManagerError struct {
 	Resource string
 	// CreatedBy is the kind and name of the object that would create the manager again, or empty.
 	CreatedBy string
+	// Paused is set for a paused ScaledObject that comes from the cache.
+	Paused bool
 }
 
 // Reason implements Conflict.

@@ -230,6 +230,7 @@ func (k *managerKind) conflict(obj client.Object, target string) *ManagerError {
 	if owner := metav1.GetControllerOf(obj); owner != nil {
 		e.CreatedBy = fmt.Sprintf("%s %q", owner.Kind, owner.Name)
 	}
+	e.Paused = isPaused(obj)
 	return e
 }
 

@@ -71,6 +71,12 @@ func pausedHPAName(scaledObject *unstructured.Unstructured) string {
 	return name
 }
 
+// isPaused reports whether a cached replica manager is a paused ScaledObject.
+func isPaused(obj client.Object) bool {
+	reduced, _ := obj.(*unstructured.Unstructured)
+	return reducedPausedHPA(reduced) != ""
+}
+
 func reducedPausedHPA(obj *unstructured.Unstructured) string {
 	if obj == nil {
 		return ""

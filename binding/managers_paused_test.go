@@ -42,6 +42,7 @@ func TestEachPausedHPA(t *testing.T) {
 			assert.Equal(t, tc.want, pausedHPAs(t, m), "cached")
 			m.kinds[0].handled.Add("shop/scaler", after)
 			assert.Len(t, m.NamespacesWithPauses(), len(tc.want))
+			assert.Equal(t, tc.want != nil, m.kinds[0].conflict(after.(client.Object), "web").Paused)
 
 			before, err := m.reduce(t.Context(), manager("ScaledObject", "scaler", "web"))
 			require.NoError(t, err)

@@ -52,6 +52,15 @@ func (a *Arbiter) HasPredecessor(b *v1alpha1.ScaleBinding) bool {
 	return hasWaited || a.Departed != nil && a.Departed(b.Namespace, string(keyOf(b))) != nil
 }
 
+// PredecessorWasPaused reports whether the replica manager that has just left the workload was paused.
+func (a *Arbiter) PredecessorWasPaused(b *v1alpha1.ScaleBinding) bool {
+	if a.Departed == nil {
+		return false
+	}
+	last := a.Departed(b.Namespace, string(keyOf(b)))
+	return last != nil && last.Paused
+}
+
 func (e *ManagerError) isCreatedHPA() bool { return e.Kind == HPAKind && e.CreatedBy != "" }
 
 // Departed returns the replica manager that stopped scaling a workload within the last hour, or nil.

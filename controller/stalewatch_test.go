@@ -31,7 +31,6 @@ func TestStaleWatchOfManagers(t *testing.T) {
 	t.Run("does not keep changing the binding of a workload at 0", func(t *testing.T) {
 		f := newFixture(t)
 		f.scaler.Spec = withoutWork(t).scaler.Spec
-		f.scaler.Spec.ScaleToZero = &v1alpha1.ScaleToZero{IgnoreManifestZero: true}
 		f.Put(f.scaler)
 		f.setCount(0, nil)
 		arbiter := f.reconciler.owner().Arbiter
@@ -48,6 +47,7 @@ func TestStaleWatchOfManagers(t *testing.T) {
 		require.Equal(t, v1alpha1.PhaseContended, f.binding().Phase())
 		assert.False(t, f.changesBinding())
 		assert.False(t, f.binding().Spec.Stopped, "the 0 may be KEDA's")
+		assert.False(t, f.binding().Spec.Idle, "KEDA may be paused at 0")
 
 		arbiter.Managers = withoutKEDA
 		f.countAfter(0)

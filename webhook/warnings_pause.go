@@ -12,7 +12,7 @@ import (
 )
 
 const warnPauseEnds = "spec.paused: AutoScaler %q is paused, and that pause ends when this one takes over; " +
-	"to continue it, copy paused, pausedUntil and pauseKeepsCount to this AutoScaler, and delete the old one while no deploy is running [takeover-ends-pause]"
+	"to continue it, copy paused and pausedUntil to this AutoScaler, and delete the old one while no deploy is running [takeover-ends-pause]"
 
 // pauseWarnings warns an AutoScaler that would take over from a paused one, as in a rename.
 func (v *AutoScalerValidator) pauseWarnings(ctx context.Context, a *v1alpha1.AutoScaler, conflict error) []string {

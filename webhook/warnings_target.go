@@ -2,7 +2,6 @@ package webhook
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -31,8 +30,6 @@ const (
 	warnDeletesVolumes = "spec.targetRef.name: %s has persistentVolumeClaimRetentionPolicy.whenScaled: Delete, so every scale-down deletes volumes [deletes-volumes]"
 	warnReplicasUnset  = "spec.targetRef.name: %s has no %s; the AutoScaler does nothing until that is set [unset-replicas]"
 	warnTargetAtZero   = "spec.targetRef.name: %s is scaled to 0; the AutoScaler does nothing until it has a replica [stopped-target]"
-	warnNotIdle        = "spec.targetRef.name: %s is scaled to 0 and counts as stopped; set scaleToZero.ignoreManifestZero if its manifest has replicas: 0, or else scale it to 1 after the deploy [stopped-target]"
-	warnNotStartIdle   = "spec.targetRef.name: %s is scaled to 0 and will count as stopped; set scaleToZero.startIdle before its other autoscaler is removed, or else scale it to 1 afterwards [stopped-target]"
 	warnReplicasSet    = "spec.targetRef.name: %s of %s was last set by %s; if your manifest sets this field, remove it as docs/tasks/remove-replicas.md describes [other-writer]"
 
 	scaledDownToMax       = "spec.maxReplicas: %s has %d replicas and will be scaled down to %d by the usual steps, while all metrics are valid"
@@ -60,7 +57,7 @@ func (v *AutoScalerValidator) targetWarnings(ctx context.Context, a *v1alpha1.Au
 		log.FromContext(ctx).Error(err, "the workload cannot be read for warnings")
 		return warnings
 	default:
-		return slices.Concat(warnings, sideEffectWarnings(a, w), v.countWarnings(ctx, a, w), v.terraformWarnings(ctx, a, kind))
+		return slices.Concat(warnings, sideEffectWarnings(a, w), v.countWarnings(ctx, a, w))
 	}
 }
 
@@ -156,24 +153,10 @@ func (v *AutoScalerValidator) zeroWarnings(ctx context.Context, a *v1alpha1.Auto
 	}
 	// A workload from a manifest has no managedFields, and is about to be applied.
 	fromManifest := w.SetByUpdate() || w.GetResourceVersion() == ""
-	switch held := v.holds(ctx, a) && b.Confirmed(w.GetUID()); {
-	case marks.Idle, a.Spec.MinReplicas == 0 && a.Spec.DryRun:
+	held := v.holds(ctx, a) && b.Confirmed(w.GetUID())
+	becomesIdle := !marks.Stopped && (fromManifest || !held)
+	if marks.Idle || (a.Spec.MinReplicas == 0 && (becomesIdle || a.Spec.DryRun)) {
 		return nil
-	case marks.Stopped:
-	case a.StartsIdle() && !held, a.IgnoresManifestZero() && fromManifest:
-		return nil
-	case a.Spec.MinReplicas == 0 && !held:
-		return []string{v.notIdleWarning(ctx, a)}
 	}
 	return []string{fmt.Sprintf(warnTargetAtZero, w.Key().Describe())}
-}
-
-// notIdleWarning advises startIdle only while another replica manager delays the takeover. If it is set after the
-// takeover, it records a stop.
-func (v *AutoScalerValidator) notIdleWarning(ctx context.Context, a *v1alpha1.AutoScaler) string {
-	target := targetOf(a)
-	if errors.As(v.Managers.Find(ctx, a.Namespace, string(target)), new(*binding.ManagerError)) {
-		return fmt.Sprintf(warnNotStartIdle, target.Describe())
-	}
-	return fmt.Sprintf(warnNotIdle, target.Describe())
 }

@@ -39,8 +39,6 @@ func TestTargetWarnings(t *testing.T) {
 	expired := idle.DeepCopy()
 	expired.Status.Transitions = []v1alpha1.BindingTransition{{Phase: v1alpha1.PhaseFree, Time: metav1.NewTime(now.Add(-2 * time.Hour))}}
 	web := func() *builders.AutoScaler { return builders.MakeAutoScaler("shop", "web") }
-	startIdle := web().Bounds(0, 5).Obj()
-	startIdle.Spec.ScaleToZero = &v1alpha1.ScaleToZero{StartIdle: true}
 	crashing := builders.Deployment("shop", "web", 3)
 	crashing.Status = appsv1.DeploymentStatus{Replicas: 3, UpdatedReplicas: 2, ReadyReplicas: 1, UnavailableReplicas: 2}
 
@@ -71,19 +69,15 @@ func TestTargetWarnings(t *testing.T) {
 			web().Target("web-primary").Obj(), []client.Object{primary},
 			[]string{fmt.Sprintf(warnControlled, `Deployment "web-primary"`, "Canary", "web", "spec.replicas")},
 		},
-		"says how to start a workload at 0": {
-			web().Bounds(0, 5).Obj(), []client.Object{stopped},
-			[]string{fmt.Sprintf(warnNotIdle, `Deployment "web"`)},
-		},
-		"says how to start an idle workload that has had no owner for hours": {
-			web().Bounds(0, 5).Obj(), []client.Object{stopped, expired},
-			[]string{fmt.Sprintf(warnNotIdle, `Deployment "web"`)},
-		},
-		"warns of a stop even with startIdle": {
-			startIdle, []client.Object{stopped, &v1alpha1.ScaleBinding{ObjectMeta: idle.ObjectMeta, Spec: v1alpha1.ScaleBindingSpec{Stopped: true}}},
+		"warns of an idle workload that has had no owner for hours": {
+			web().Obj(), []client.Object{stopped, expired},
 			[]string{fmt.Sprintf(warnTargetAtZero, `Deployment "web"`)},
 		},
-		"has none with startIdle":       {startIdle, []client.Object{stopped}, nil},
+		"warns of a stop even with a minimum of 0": {
+			web().Bounds(0, 5).Obj(), []client.Object{stopped, &v1alpha1.ScaleBinding{ObjectMeta: idle.ObjectMeta, Spec: v1alpha1.ScaleBindingSpec{Stopped: true}}},
+			[]string{fmt.Sprintf(warnTargetAtZero, `Deployment "web"`)},
+		},
+		"has none for any other 0 then": {web().Bounds(0, 5).Obj(), []client.Object{stopped}, nil},
 		"has none for an idle workload": {web().Obj(), []client.Object{stopped, idle}, nil},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -61,9 +61,3 @@ func (w *Workload) ScaledBy() string {
 // SetByUpdate reports whether the count belongs to a writer of the whole object, such as a deploy. A write
 // of 0 to the scale subresource leaves the count without any owner.
 func (w *Workload) SetByUpdate() bool { return len(w.Writers()) > 0 && w.ScaledBy() == "" }
-
-// IsTerraform reports whether a field manager is the Kubernetes provider of Terraform or OpenTofu, which sends the count
-// that it read when it planned. The first name is that of kubernetes_manifest, and the second that of its other resources.
-func IsTerraform(fieldManager string) bool {
-	return fieldManager == "Terraform" || fieldManager == "HashiCorp"
-}

@@ -6,7 +6,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/test/env/builders"
 )
 
@@ -16,12 +15,6 @@ func TestFieldManagers(t *testing.T) {
 	w := view(t, statefulSet, "{}")
 	w.SetManagedFields(slices.Concat(builders.AppliedBy("helm"), builders.AppliedBy("flux"), builders.UpdatedBy("helm"), ofStatus, withoutFields))
 	assert.Equal(t, []string{"flux", "helm"}, w.FieldManagers())
-}
-
-func TestIsTerraform(t *testing.T) {
-	for manager, want := range map[string]bool{"Terraform": true, "HashiCorp": true, "helm": false} {
-		assert.Equal(t, want, workload.IsTerraform(manager), manager)
-	}
 }
 
 func TestSuppressedUpdate(t *testing.T) {

@@ -1253,17 +1253,15 @@ spec:
                 default: 1
                 description: |-
                   minReplicas is the lower limit for the replica count. With 0, an idle workload is scaled to zero,
-                  which needs a metric with an activationThreshold, or schedules. A workload that is scaled to 0
-                  manually stays at 0.
+                  which needs a metric with an activationThreshold, or schedules. kubectl scale --replicas=0 stops
+                  the workload until someone scales it up. So does a deploy with replicas: 0, unless this is 0.
                 format: int32
                 maximum: 100000
                 minimum: 0
                 type: integer
               pauseKeepsCount:
-                description: |-
-                  pauseKeepsCount keeps deploys from lowering the replica count during the pause, while kubectl scale
-                  still works. "kubectl autoscaler pause --replicas" sets it. Before Kubernetes 1.36, such a deploy
-                  only gets a warning.
+                description: pauseKeepsCount has no effect. Every pause keeps deploys
+                  from lowering the replica count.
                 type: boolean
               pauseReason:
                 description: pauseReason is a note of at most 256 characters that
@@ -1273,7 +1271,8 @@ spec:
               paused:
                 description: |-
                   paused stops the AutoScaler from changing the replica count, so that you can scale manually. The
-                  AutoScaler keeps its claim and still computes recommendations.
+                  AutoScaler keeps its claim and still computes recommendations. From Kubernetes 1.36, a deploy cannot
+                  lower the count during the pause, except that its 0 is treated as without a pause.
                 type: boolean
               pausedUntil:
                 description: |-
@@ -1322,9 +1321,8 @@ spec:
                     minimum: 0
                     type: integer
                   ignoreManifestZero:
-                    description: |-
-                      ignoreManifestZero is for a workload whose manifest has replicas: 0. With it, a deploy or any other
-                      update that sets the count to 0 does not stop the workload. kubectl scale --replicas=0 still does.
+                    description: 'ignoreManifestZero has no effect. With minReplicas:
+                      0, a deploy with replicas: 0 does not stop the workload.'
                     type: boolean
                   minActiveReplicas:
                     description: |-
@@ -1335,9 +1333,8 @@ spec:
                     minimum: 1
                     type: integer
                   startIdle:
-                    description: |-
-                      startIdle treats a workload that has 0 replicas when this AutoScaler takes it over as idle, so that
-                      it is woken when there is work. Otherwise such a workload counts as stopped and is left alone.
+                    description: 'startIdle has no effect. With minReplicas: 0, a
+                      workload that is at 0 at the takeover counts as idle.'
                     type: boolean
                 type: object
               schedules:

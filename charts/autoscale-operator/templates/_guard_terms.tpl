@@ -56,8 +56,8 @@ leaveOutSafely: >-
   "isIdle" `"@idle/"`
   "hasJustWoken" `"@woken/"`
   "ignoresManifestZero" `"@ignoreZero/"`
-  "isPausedOrWaiting" `"@open/"`
-  "isPausedAtCount" `"@keep/"`
+  "isWaiting" `"@open/"`
+  "isPaused" `"@keep/"`
   "hasHPA" `"@hpa:"` }}
 {{ $state }}: {{ include "autoscale-operator.guard.hasEntry" (printf `"/" + %s + %s` $.key $entry) | toJson }}
 {{- end }}

@@ -19,7 +19,7 @@ matchConstraints:
   {{- include "autoscale-operator.guard.constraints" .root | nindent 2 }}
 {{- end -}}
 
-{{- /* The advice to scale by hand, up to its count. With --replicas, deploys cannot lower that count. */ -}}
+{{- /* The advice to scale by hand, up to its count. */ -}}
 {{- define "autoscale-operator.guard.howToScale" -}}
 "To scale by hand, pause it first: kubectl autoscaler pause " + variables.holder + " -n " + request.namespace + " --for 2h --replicas "
 {{- end -}}
@@ -68,8 +68,8 @@ matchConditions:
     {{ .newRecord }} != "" && {{ .old }} >= 0 && ({{ .newStamp }} != {{ .oldStamp }} || {{ .isFromOwner }})) &&
     {{ .isForeignUpdate }} &&
     ({{ .changes }} ?
-    {{ .changesHeldCount }} || {{ .stops }} && {{ .zeroIsNoStop }} || {{ .lowers }} && {{ .isPausedAtCount }} :
-    {{ .isHeld }} || {{ .isPausedOrWaiting }} || {{ .isPausedAtCount }})
+    {{ .changesHeldCount }} || ({{ .stops }} ? {{ .zeroIsNoStop }} : {{ .lowers }} && {{ .isPaused }}) :
+    {{ .isHeld }} || {{ .isWaiting }} || {{ .isPaused }})
 variables:
 - name: isDryRun
   expression: request.?dryRun.orValue(false)
@@ -176,7 +176,7 @@ matchConditions:
     {{ .isForeignUpdate }} &&
     {{- if .preserves }}
     ({{ .changes }} ? {{ .changesHeldCount }} :
-    {{ .sentCount }} && ({{ .isHeldAndNotStopped }} || {{ .old }} > 0 && ({{ .isPausedAtCount }} || {{ .ignoresManifestZero }})))
+    {{ .sentCount }} && ({{ .isHeldAndNotStopped }} || {{ .old }} > 0 && {{ .isPaused }}))
     {{- else }}
     {{ .changesHeldCount }}
     {{- end }}
@@ -221,7 +221,7 @@ matchConditions:
 - name: a-change-goes-through
   expression: >-
     {{ .changes }} && {{ .old }} >= 0 && {{ .isForeignUpdate }} &&
-    ({{ .stops }} && {{ .isHeld }} || {{ .isPausedOrWaiting }} || {{ .isPausedAtCount }})
+    ({{ .stops }} && {{ .isHeld }} || {{ .isWaiting }} || {{ .isPaused }})
 variables:
 {{ include "autoscale-operator.guard.holder" .key }}
 - name: howToUndo

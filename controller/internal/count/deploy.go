@@ -4,8 +4,6 @@ import (
 	"slices"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/binding/workload"
 )
@@ -14,12 +12,9 @@ import (
 // that adds or removes an autoscaler may change the workload first or last.
 const DeployWindow = 5 * time.Minute
 
-// These field managers send the count that they were given. Argo CD and Flux can be told to ignore the count,
+// literalManagers send the count that they were given. Argo CD and Flux can be told to ignore the count,
 // and then apply a copy of the stored one, as Terraform does.
-var (
-	helmManagers   = []string{"helm", "helm-controller"}
-	manualManagers = []string{"kubectl-patch", "kubectl-edit"}
-)
+var literalManagers = []string{"helm", "helm-controller", "kubectl-patch", "kubectl-edit"}
 
 // AskedFor returns the count of a deploy that the guard has held back since a time. It reports false if there is
 // none, or if somebody has stopped or scaled the workload afterwards.
@@ -38,15 +33,7 @@ func DeployedZero(w *workload.Workload) bool {
 // MayHaveCopiedZero reports whether the update that stopped a workload may have had a copy of the operator's own 0.
 func MayHaveCopiedZero(w *workload.Workload) bool {
 	return DeployedZero(w) && !slices.ContainsFunc(w.FieldManagers(), func(name string) bool {
-		return slices.Contains(helmManagers, name) || slices.Contains(manualManagers, name)
-	})
-}
-
-// HelmAppliedZero reports whether an idle workload's manifest certainly has its 0. A client-side Helm also owns that 0
-// after the guard has kept it from setting another count. The workload must not come from a cache.
-func HelmAppliedZero(w *workload.Workload) bool {
-	return DeployedZero(w) && slices.ContainsFunc(w.Writers(), func(entry metav1.ManagedFieldsEntry) bool {
-		return slices.Contains(helmManagers, entry.Manager) && entry.Operation == metav1.ManagedFieldsOperationApply
+		return slices.Contains(literalManagers, name)
 	})
 }
 

@@ -47,6 +47,8 @@ type Claim struct {
 	// Inherited is the count that a replica manager had set, which the deploy that replaced it may have lowered. It is
 	// 0 except at the takeover.
 	Inherited int32
+	// PausedPredecessor is set at the takeover if that replica manager was paused.
+	PausedPredecessor bool
 	// ScaledToZero is set if the watch has seen the count go to 0 through /scale. Unlike the binding's record, that
 	// is known even while the operator's writes fail.
 	ScaledToZero bool

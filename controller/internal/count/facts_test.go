@@ -53,15 +53,11 @@ var (
 	byNobody  = writtenAs(nil)
 )
 
-func isIdle(e *fixture)     { atZero(e); e.Claim.Zero = ZeroIdle }
-func isStop(e *fixture)     { atZero(e); e.Claim.Zero = ZeroStopped }
-func isPaused(e *fixture)   { e.AutoScaler.Spec.Paused = true }
-func isDryRun(e *fixture)   { e.AutoScaler.Spec.DryRun = true }
-func mayIdle(e *fixture)    { e.AutoScaler.Spec.MinReplicas = 0 }
-func startsIdle(e *fixture) { e.AutoScaler.Spec.ScaleToZero = &v1alpha1.ScaleToZero{StartIdle: true} }
-func ignoresZero(e *fixture) {
-	e.AutoScaler.Spec.ScaleToZero = &v1alpha1.ScaleToZero{IgnoreManifestZero: true}
-}
+func isIdle(e *fixture)        { atZero(e); e.Claim.Zero = ZeroIdle }
+func isStop(e *fixture)        { atZero(e); e.Claim.Zero = ZeroStopped }
+func isPaused(e *fixture)      { e.AutoScaler.Spec.Paused = true }
+func isDryRun(e *fixture)      { e.AutoScaler.Spec.DryRun = true }
+func mayIdle(e *fixture)       { e.AutoScaler.Spec.MinReplicas = 0 }
 func notOwner(e *fixture)      { e.Claim.Ownership = nil }
 func inherits6(e *fixture)     { e.Claim.Inherited = 6 }
 func isReplaced(e *fixture)    { e.Target.UID = "new" }

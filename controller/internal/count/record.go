@@ -18,7 +18,7 @@ func (f *Facts) Guard() v1alpha1.GuardState {
 
 // Record returns what the binding has to record, so that the operator can do without the AutoScaler.
 func (f *Facts) Record(idle bool, c *v1alpha1.Contention) binding.Zero {
-	z := binding.Zero{Idle: idle, Stopped: f.Claim.Zero == ZeroStopped, IgnoreManifestZero: f.AutoScaler.IgnoresManifestZero()}
+	z := binding.Zero{Idle: idle, Stopped: f.Claim.Zero == ZeroStopped, IgnoreManifestZero: f.AutoScaler.Spec.MinReplicas == 0}
 	if idle && !f.Paused() {
 		z.WakeReplicas = f.wakeReplicas(c)
 	}
@@ -43,13 +43,10 @@ func (f *Facts) RecordAwake(write Attempt, c *v1alpha1.Contention) binding.Zero 
 
 // PauseMode returns what the guard has to know of the AutoScaler's pause. It is empty if there is none.
 func (f *Facts) PauseMode() v1alpha1.PauseMode {
-	switch {
-	case !f.Paused():
+	if !f.Paused() {
 		return ""
-	case f.AutoScaler.Spec.PauseKeepsCount:
-		return v1alpha1.PauseKeepCount
 	}
-	return v1alpha1.PauseWarn
+	return v1alpha1.PauseKeepCount
 }
 
 // RecordWhileYielding returns the record for an AutoScaler that leaves the count to another replica manager.

@@ -20,12 +20,10 @@ func TestGuard(t *testing.T) {
 }
 
 func TestPauseMode(t *testing.T) {
-	keeps := func(e *fixture) { e.AutoScaler.Spec.PauseKeepsCount = true }
 	hasEnded := func(e *fixture) { e.AutoScaler.Spec.PausedUntil = new(metav1.NewTime(noon)) }
 	cases[v1alpha1.PauseMode]{
-		"warns by default":           {[]fact{isPaused}, v1alpha1.PauseWarn},
-		"keeps the count on request": {[]fact{isPaused, keeps}, v1alpha1.PauseKeepCount},
-		"is empty after the pause":   {[]fact{isPaused, keeps, hasEnded}, ""},
+		"keeps the count":          {[]fact{isPaused}, v1alpha1.PauseKeepCount},
+		"is empty after the pause": {[]fact{isPaused, hasEnded}, ""},
 	}.run(t, (*fixture).PauseMode)
 }
 
@@ -43,8 +41,8 @@ func TestRecord(t *testing.T) {
 	cases[binding.Zero]{
 		"is empty for a running workload":          {nil, binding.Zero{}},
 		"has a stop":                               {[]fact{isStop}, binding.Zero{Stopped: true}},
-		"has ignoreManifestZero":                   {[]fact{ignoresZero}, binding.Zero{IgnoreManifestZero: true}},
-		"wakes to at least 1":                      {[]fact{isIdle, mayIdle}, wakesTo(1)},
+		"ignores a deploy's 0 with a minimum of 0": {[]fact{mayIdle}, binding.Zero{IgnoreManifestZero: true}},
+		"wakes to at least 1":                      {[]fact{isIdle, mayIdle}, binding.Zero{Idle: true, WakeReplicas: 1, IgnoreManifestZero: true}},
 		"wakes to minActiveReplicas":               {[]fact{isIdle, minActive}, wakesTo(4)},
 		"wakes to the predecessor's count":         {[]fact{isIdle, inherits6}, wakesTo(6)},
 		"wakes to the count of an undone deploy":   {[]fact{isIdle, changed("helm", 0, 1)}, wakesTo(1)},

@@ -11,8 +11,8 @@ import (
 type ZeroKind uint8
 
 const (
-	// ZeroUnclaimed is a 0 of unknown origin, or no 0 at all. It is left alone, but an AutoScaler with
-	// startIdle may adopt it.
+	// ZeroUnclaimed is a 0 of unknown origin, or no 0 at all. It is left alone, but an AutoScaler that
+	// scales to zero may adopt it.
 	ZeroUnclaimed ZeroKind = iota
 	// ZeroIdle is an AutoScaler's own, and ends when there is work.
 	ZeroIdle
@@ -25,9 +25,11 @@ const (
 type zeroFacts struct {
 	// recordedIdle and recordedStopped are what an earlier evaluation has recorded.
 	recordedIdle, recordedStopped bool
+	// pausedAtZero is set if the AutoScaler takes over from a replica manager that was paused at 0.
+	pausedAtZero bool
 	// wasRunning is set if the workload had replicas under this AutoScaler when it was last seen.
 	wasRunning bool
-	// timedPause is set if the 0 came during a pause with an end, and the AutoScaler may scale to zero.
+	// timedPause is set if the 0 came during a pause with an end.
 	timedPause bool
 	// fromUpdate is set if the 0 came with an update of the workload, such as a deploy.
 	fromUpdate bool
@@ -38,8 +40,8 @@ type zeroFacts struct {
 	expected bool
 	// takeover is set if the AutoScaler was not in charge of the workload until now.
 	takeover bool
-	// startIdle and ignoreManifestZero are the AutoScaler's settings.
-	startIdle, ignoreManifestZero bool
+	// scalesToZero is set if the AutoScaler has minReplicas: 0.
+	scalesToZero bool
 }
 
 func (f zeroFacts) kind() ZeroKind {
@@ -48,12 +50,14 @@ func (f zeroFacts) kind() ZeroKind {
 	switch {
 	case f.recordedIdle:
 		return ZeroIdle
-	case f.recordedStopped:
+	case f.recordedStopped, f.pausedAtZero:
 		return ZeroStopped
-	case f.wasRunning && f.timedPause, fromUpdate && (f.ignoreManifestZero || f.expected), f.startIdle && f.takeover:
+	case fromUpdate && f.expected:
 		return ZeroIdle
-	case f.wasRunning, f.startIdle, f.ignoreManifestZero:
-		// Without a record, these settings would adopt the 0 at the next takeover or deploy.
+	case f.scalesToZero && (fromUpdate || f.takeover || (f.wasRunning && f.timedPause)):
+		return ZeroIdle
+	case f.wasRunning, f.scalesToZero:
+		// Without a record, an AutoScaler that scales to zero would adopt the 0 at the next takeover or deploy.
 		return ZeroStopped
 	}
 	return ZeroUnclaimed
@@ -74,13 +78,14 @@ func (f *Facts) WhoseZero(before stored.Record) ZeroKind {
 	return zeroFacts{
 		recordedIdle:    b.Idle || lost && before.Idle,
 		recordedStopped: b.Stopped || lost && heldBefore && before.Stopped,
+		pausedAtZero:    f.Claim.PausedPredecessor && f.Claim.Inherited == 0 && (b.Pending || before.Yielded),
 		wasRunning:      b.Guarded == t.UID || heldBefore && ptr.Deref(before.Replicas, 0) > 0,
-		timedPause:      a.Spec.MinReplicas == 0 && before.InTimedPause,
+		timedPause:      before.InTimedPause,
 		fromUpdate:      t.Object.SetByUpdate(),
 		scaledToZero:    f.Claim.ScaledToZero,
 		expected:        f.Claim.Inherited > 0 || !b.WokenAt.IsZero(),
 		takeover:        isFirst || before.Yielded,
-		startIdle:       a.StartsIdle(), ignoreManifestZero: a.IgnoresManifestZero(),
+		scalesToZero:    a.Spec.MinReplicas == 0,
 	}.kind()
 }
 

@@ -18,7 +18,8 @@ const (
 	// because the entries change only after a wake.
 	ignoreZeroSuffix = "@ignoreZero"
 	wokenSuffix      = "@woken"
-	// openSuffix makes it warn of an update that changes the count, and keepSuffix also keeps an update from lowering it.
+	// openSuffix makes it warn of an update that changes the count. keepSuffix also keeps an update from lowering
+	// it, except to 0.
 	openSuffix = "@open"
 	keepSuffix = "@keep"
 )
@@ -97,11 +98,11 @@ func entryOf(b *v1alpha1.ScaleBinding) string {
 // openEntryOf returns the entries of a binding whose owner is paused or leaves the count to another replica manager.
 func openEntryOf(b *v1alpha1.ScaleBinding, key string) string {
 	switch {
-	case b.Spec.Pause == v1alpha1.PauseKeepCount:
-		return key + keepSuffix + "/"
 	case b.Spec.Pause != "" && b.Spec.IgnoreManifestZero:
-		return key + openSuffix + "/" + key + ignoreZeroSuffix + "/"
-	case b.Spec.Pause != "", b.Phase() == v1alpha1.PhaseContended:
+		return key + keepSuffix + "/" + key + ignoreZeroSuffix + "/"
+	case b.Spec.Pause != "":
+		return key + keepSuffix + "/"
+	case b.Phase() == v1alpha1.PhaseContended:
 		return key + openSuffix + "/"
 	}
 	return ""

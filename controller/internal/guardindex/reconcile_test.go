@@ -171,12 +171,12 @@ func TestEntriesOfStates(t *testing.T) {
 		want  string
 		count int32
 	}{
-		"just woken":              {spec{Guard: v1alpha1.GuardClosed, WokenAt: &metav1.Time{}}, "", "/web=/web@woken/", 1},
-		"ignoring a manifest's 0": {spec{Guard: v1alpha1.GuardClosed, IgnoreManifestZero: true}, "", "/web=/web@ignoreZero/", 1},
-		"paused":                  {spec{Pause: v1alpha1.PauseWarn}, "", "/web@open/", 0},
-		"paused, and ignoring it": {spec{Pause: v1alpha1.PauseWarn, IgnoreManifestZero: true}, "", "/web@open/web@ignoreZero/", 0},
-		"paused at a count":       {spec{Pause: v1alpha1.PauseKeepCount, IgnoreManifestZero: true}, "", "/web@keep/", 0},
-		"waiting for an HPA":      {spec{IgnoreManifestZero: true}, v1alpha1.PhaseContended, "/web@open/", 0},
+		"just woken":                 {spec{Guard: v1alpha1.GuardClosed, WokenAt: &metav1.Time{}}, "", "/web=/web@woken/", 1},
+		"ignoring a manifest's 0":    {spec{Guard: v1alpha1.GuardClosed, IgnoreManifestZero: true}, "", "/web=/web@ignoreZero/", 1},
+		"paused":                     {spec{Pause: v1alpha1.PauseKeepCount}, "", "/web@keep/", 0},
+		"paused, and ignoring it":    {spec{Pause: v1alpha1.PauseKeepCount, IgnoreManifestZero: true}, "", "/web@keep/web@ignoreZero/", 0},
+		"paused by an older version": {spec{Pause: v1alpha1.PauseWarn}, "", "/web@keep/", 0},
+		"waiting for an HPA":         {spec{IgnoreManifestZero: true}, v1alpha1.PhaseContended, "/web@open/", 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := v1alpha1.ScaleBinding{Spec: tc.spec, Status: v1alpha1.ScaleBindingStatus{Phase: tc.phase}}

@@ -83,6 +83,7 @@ func (o *Owner) confirm(ctx context.Context, f *count.Facts, contention *v1alpha
 		if c.Inherited, err = o.inheritedCount(ctx, f); err != nil {
 			return err
 		}
+		c.PausedPredecessor = o.Arbiter.PredecessorWasPaused(c.Binding)
 		c.Zero = f.WhoseZero(recorded)
 	}
 	// The client gives each request a timeout. With a common one, a slow API server would never confirm a claim.
@@ -98,10 +99,12 @@ func (o *Owner) confirm(ctx context.Context, f *count.Facts, contention *v1alpha
 	return err
 }
 
-// recordBeforeConfirming returns a *binding.ManagerError instead of recording a stop that yielding would take back. Each of
-// those changes would queue another evaluation, until the cache has seen the replica manager.
+// recordBeforeConfirming returns a *binding.ManagerError instead of marking the 0 of a replica manager that the cache has
+// yet to see. Yielding would wake a workload that is marked as idle, and would take back a stop at each evaluation.
 func (o *Owner) recordBeforeConfirming(ctx context.Context, f *count.Facts, z binding.Zero) error {
-	if b := f.Claim.Binding; z.Stopped && !b.Spec.Stopped && !b.Confirmed(f.Target.UID) {
+	b := f.Claim.Binding
+	addsMark := (z.Stopped && !b.Spec.Stopped) || (z.Idle && !b.Spec.Idle)
+	if addsMark && !b.Confirmed(f.Target.UID) {
 		err := o.Arbiter.Managers.FindLive(ctx, b.Namespace, string(f.Target.Key))
 		if errors.As(err, new(*binding.ManagerError)) { // Confirm reports a failed lookup.
 			return err

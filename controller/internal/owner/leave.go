@@ -40,9 +40,7 @@ func (o *Owner) leave(ctx context.Context, b *v1alpha1.ScaleBinding, a *v1alpha1
 	case successor != nil:
 		return 0, o.Arbiter.Release(ctx, b, zero)
 	case zero.WakeReplicas == 0:
-		return 0, o.leaveAtZero(ctx, b, zero, "AutoScaler "+b.Spec.OwnerRef.Name+" was paused or given another target while it was idle")
-	case deleted && !zero.IgnoreManifestZero && o.isDeployedAtZero(ctx, b):
-		return 0, o.leaveAtZero(ctx, b, zero, "its manifest asks for 0 replicas and AutoScaler "+b.Spec.OwnerRef.Name+" was deleted")
+		return 0, o.leaveAtZero(ctx, b, zero)
 	}
 	return o.leaveWoken(ctx, b, zero)
 }
@@ -89,25 +87,16 @@ func (o *Owner) leaveWoken(ctx context.Context, b *v1alpha1.ScaleBinding, zero b
 
 // leaveAtZero frees the binding of an idle workload that is owed no wake. Nothing reports on that workload any more,
 // so it gets an event.
-func (o *Owner) leaveAtZero(ctx context.Context, b *v1alpha1.ScaleBinding, zero binding.Zero, cause string) error {
+func (o *Owner) leaveAtZero(ctx context.Context, b *v1alpha1.ScaleBinding, zero binding.Zero) error {
+	owner := b.Spec.OwnerRef.Name
 	if err := o.Arbiter.Release(ctx, b, zero); err != nil {
 		return err
 	}
 	if w, _ := WorkloadOf(ctx, o.Workloads, o.Kinds, b); w != nil && w.HasReplicas && w.Replicas == 0 {
 		o.Events.Eventf(w.Object, nil, corev1.EventTypeWarning, events.LeftAtZero, events.ActionScale,
-			"stays at 0, because %s; an HPA does not start it, but kubectl scale does", cause)
+			"stays at 0, because AutoScaler %s was paused or given another target while it was idle; an HPA does not start it, but kubectl scale does", owner)
 	}
 	return nil
-}
-
-// isDeployedAtZero reports whether a manifest certainly asks for the workload's 0, and no other replica manager
-// needs it to run.
-func (o *Owner) isDeployedAtZero(ctx context.Context, b *v1alpha1.ScaleBinding) bool {
-	w, err := WorkloadOf(ctx, o.Arbiter.Live, o.Kinds, b)
-	if w == nil || err != nil {
-		return false
-	}
-	return count.HelmAppliedZero(w) && o.Arbiter.Managers.FindLive(ctx, b.Namespace, string(w.Key())) == nil
 }
 
 // isStopped reports whether a person has stopped a binding's workload, which its owner may not have seen.

@@ -37,7 +37,6 @@ func TestReleaseStale(t *testing.T) {
 	namespaceEnds := func(f *fixture) {
 		f.Put(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "ns", DeletionTimestamp: ago(0)}})
 	}
-	ignoresZero := func(f *fixture) { f.binding.Spec.IgnoreManifestZero = true }
 	expired := func(f *fixture) { pending(f); f.binding.Spec.ClaimedAt = ago(time.Hour) }
 	damaged := func(f *fixture) { f.binding.Spec.Epoch = v1alpha1.MaxEpoch }
 	waitsElsewhere := func(f *fixture) { a := older(); a.Namespace = "other"; f.Put(a) }
@@ -78,11 +77,10 @@ func TestReleaseStale(t *testing.T) {
 		"wakes it for a dry run whatever Helm says":       {[]change{idle, dryRun, helm}, "2 Free woken", events.Woken},
 		"wakes it if a namesake has another target":       {[]change{idle, recreated, retargeted}, "2 Free woken", events.Woken},
 		"wakes it if a deploy's 0 may be a copy":          {[]change{idle, deleted, deployedBy("argocd-controller")}, "2 Free woken", events.Woken},
-		"wakes it if the manifest's 0 is ignored":         {[]change{idle, deleted, helm, ignoresZero}, "2 Free woken", events.Woken},
+		"wakes it even if its manifest says 0":            {[]change{idle, deleted, helm}, "2 Free woken", events.Woken},
 		"wakes it if an HPA needs it to run":              {[]change{idle, deleted, helm, hasHPA}, "2 Free woken", events.Woken},
 		"wakes it if only another namespace has a waiter": {[]change{idle, deleted, waitsElsewhere}, "2 Free woken", events.Woken},
 		"wakes it at once under a new leader":             {[]change{idle, deleted, newLeader}, "2 Free woken", events.Woken},
-		"does not wake it if its manifest says 0":         {[]change{idle, deleted, helm}, "0 Free idle wake=2", events.LeftAtZero},
 		"does not wake it during a pause":                 {[]change{idle, dryRun, paused}, "0 Free idle", events.LeftAtZero},
 		"does not wake it if the target has changed":      {[]change{idle, retargeted}, "0 Free idle", events.LeftAtZero},
 		"does not wake it if a successor waits":           {[]change{idle, deleted, olderWaits}, "0 Free idle wake=2", ""},
@@ -153,7 +151,7 @@ func TestReleaseStale(t *testing.T) {
 	for pattern, changes := range map[string][]change{
 		woken + "$": {idle, deleted},
 		woken + "; the 0 of the last deploy may not have been meant as a stop": {idle, deleted, deployedBy("flux")},
-		"Warning: stays at 0, because its manifest asks for 0 replicas":        {idle, deleted, helm},
+		"Warning: stays at 0, because AutoScaler web was paused":               {idle, dryRun, paused},
 		"Normal: scaled from 5 to 20, .* asked for 50 ":                        {dryRun, heldBack(50, 0)},
 	} {
 		t.Run("explains itself in an event", func(t *testing.T) {

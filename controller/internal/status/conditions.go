@@ -72,11 +72,7 @@ func (o *Outcome) scalingEffective() metav1.Condition {
 // atZeroMessage is all that users of Argo CD, Flux and Terraform see of a stop, because those tools show no warnings.
 func (o *Outcome) atZeroMessage() string {
 	writer := cmp.Or(strings.Join(o.Target.SetBy, ", "), "someone")
-	message := fmt.Sprintf("the %s is stopped: %s scaled it to 0; it is left alone until it is scaled to 1 or more", o.Target.Key.Kind(), writer)
-	if a := o.AutoScaler; a.Spec.MinReplicas == 0 && !a.IgnoresManifestZero() && slices.ContainsFunc(o.Target.SetBy, workload.IsTerraform) {
-		message += "; Terraform sends the count that it read for its plan, so set scaleToZero.ignoreManifestZero"
-	}
-	return message
+	return fmt.Sprintf("the %s is stopped: %s scaled it to 0; it is left alone until it is scaled to 1 or more", o.Target.Key.Kind(), writer)
 }
 
 // ready: the AutoScaler does what its spec asks for. Only what somebody has to fix is False;

@@ -10,7 +10,7 @@ spec:
     name: web
   maxReplicas: 20
   scaleToZero:
-    startIdle: true
+    cooldownSeconds: 60
   metrics:
   - name: load
     metricProfileRef: web-total-qps

@@ -1,6 +1,6 @@
 # given: deployment, profile
 # warn: spec.claimPolicy: AutoScaler "holder" already scales Deployment "web"; this AutoScaler waits, and takes over when that is deleted [waits-for-owner]
-# warn: spec.paused: AutoScaler "holder" is paused, and that pause ends when this one takes over; to continue it, copy paused, pausedUntil and pauseKeepsCount to this AutoScaler, and delete the old one while no deploy is running [takeover-ends-pause]
+# warn: spec.paused: AutoScaler "holder" is paused, and that pause ends when this one takes over; to continue it, copy paused and pausedUntil to this AutoScaler, and delete the old one while no deploy is running [takeover-ends-pause]
 apiVersion: autoscale.example.com/v1alpha1
 kind: AutoScaler
 metadata:

@@ -1,6 +1,5 @@
 # given: profile, hpa
 # warn: spec.claimPolicy: HorizontalPodAutoscaler "web" already scales Deployment "web"; this AutoScaler waits, and takes over when that is deleted [waits-for-owner]
-# warn: spec.targetRef.name: Deployment "web" is scaled to 0 and will count as stopped; set scaleToZero.startIdle before its other autoscaler is removed, or else scale it to 1 afterwards [stopped-target]
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,5 +1,4 @@
 # given: profile
-# warn: spec.targetRef.name: Deployment "web" is scaled to 0 and counts as stopped; set scaleToZero.ignoreManifestZero if its manifest has replicas: 0, or else scale it to 1 after the deploy [stopped-target]
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -50,7 +50,7 @@ func idleRollbackToCount(r *release) {
 }
 
 func zeroInManifest(r *release) {
-	values := []string{withAutoScaler, "zeroInManifest=true", "scaleToZero.ignoreManifestZero=true"}
+	values := []string{withAutoScaler, "zeroInManifest=true", "scaleToZero.minActiveReplicas=1"}
 	r.upgrade(values...)
 	r.awaitScaled()
 	r.awaitGuardEntry("/web@ignoreZero/")

@@ -46,6 +46,10 @@ func TestAnnotatedAutoScaler(t *testing.T) {
 	fields.visit(reflect.TypeFor[v1alpha1.AutoScalerSpec](), manifest["spec"])
 
 	require.Contains(t, fields, "ScalingPolicy.periodSeconds", "nested fields are visited")
+	for _, withoutEffect := range []string{"AutoScalerSpec.pauseKeepsCount", "ScaleToZero.startIdle", "ScaleToZero.ignoreManifestZero"} {
+		assert.False(t, fields[withoutEffect], "remove %s from docs/reference/autoscaler.md", withoutEffect)
+		delete(fields, withoutEffect)
+	}
 	for field, shown := range fields {
 		assert.True(t, shown, "add %s to docs/reference/autoscaler.md", field)
 	}

@@ -8,7 +8,6 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -34,7 +33,7 @@ func TestAdvice(t *testing.T) {
 		testRollouts(bed)
 		testMovesToRollout(bed)
 		testLabels(bed)
-		bed.run("pause/keeps the count with the printed command", keepPausedCount)
+		bed.run("pause/keeps the count through an unchanged deploy", keepPausedCount)
 		bed.run("pause/continues after a rename", renameDuringPause)
 	})
 	// No policy keeps a count here, so the steps have to be safe on their own.
@@ -122,16 +121,10 @@ func keepPausedCount(u *user) {
 	u.apply(u.deployment(new(lower)), u.autoScaler(deploymentKind))
 	u.serve(serving)
 
-	_, command, found := strings.Cut(u.run(`kubectl autoscaler pause web -n production --for 2h --reason "it's \$5"`), "to keep it, run: ")
-	require.True(u, found)
-	assert.NotContains(u, u.run(command), "warning")
+	assert.NotContains(u, u.run("kubectl autoscaler pause web -n production --for 2h"), "warning")
 	u.apply(u.deployment(new(lower)), u.autoScaler(deploymentKind))
 
 	u.assertKeeps("deployment/web", serving)
-	assert.Equal(u, "it's $5", u.get("autoscaler/web", ".spec.pauseReason"))
-	end, err := time.Parse(time.RFC3339, u.get("autoscaler/web", ".spec.pausedUntil"))
-	require.NoError(u, err)
-	assert.WithinDuration(u, time.Now().Add(2*time.Hour), end, 5*time.Minute)
 }
 
 func renameDuringPause(u *user) {
@@ -141,8 +134,8 @@ func renameDuringPause(u *user) {
 	u.setLoad(1)
 
 	renamed := u.makeAutoScaler("renamed", deploymentKind).ClaimPolicy(v1alpha1.ClaimWait).Window(0).Obj()
-	require.Contains(u, u.apply(u.manifest(renamed)), "copy paused, pausedUntil and pauseKeepsCount")
-	renamed.Spec.Paused, renamed.Spec.PauseKeepsCount = true, true
+	require.Contains(u, u.apply(u.manifest(renamed)), "copy paused and pausedUntil")
+	renamed.Spec.Paused = true
 	u.apply(u.manifest(renamed))
 	u.run("kubectl -n production delete autoscaler web")
 	u.await("scalebinding/web", ".spec.ownerRef.name", "renamed")

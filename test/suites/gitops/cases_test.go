@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/stretchr/testify/assert"
@@ -30,7 +31,11 @@ func testCases(bed *testbed) {
 
 	each("the manual's patch pauses for good", pauseByPatch, fluxTool)
 	each("an ignored 0 keeps the count of a pause", ignoredZeroDuringPause, sendingCounts...)
-	each("lowering the count of a plain pause warns", lowerDuringPlainPause, helm3, helm4)
+	each("a pause without a count keeps the current one", lowerDuringPlainPause, helm3, helm4)
+	each("a pause from Git keeps the count", lowerDuringPauseFromGit, sendingCounts...)
+	each("a pause at 0 from Git stops a service", stopFromGit, sendingCounts...)
+	each("a paused dry run at 0 from Git stops a worker", stopWorkerFromGit, sendingCounts...)
+	each("a new worker with 0 in its manifest starts", startWorkerAtZero, sendingCounts...)
 	each("an old deploy's count does not wake a worker", oldCountOfIdleWorker, helm3, helm4)
 	each("a copied 0 does not strand a worker without its AutoScaler", copiedZeroWithoutAutoScaler, alwaysIgnoring...)
 	each("a stale 0 does not stop a worker that wakes during a sync", staleZero, alwaysIgnoring...)
@@ -76,7 +81,6 @@ func pauseByPatch(s *service) {
 
 func ignoredZeroDuringPause(s *service) {
 	r := worker()
-	r.ignoreManifestZero = true
 	s.begin(paused, r)
 
 	s.deploy(r.withNewImage().withReplicas(0))
@@ -95,7 +99,64 @@ func lowerDuringPlainPause(s *service) {
 	s.deploy(autoscaled().withNewImage().withReplicas(lower))
 
 	s.assertTold(warningAtDeploy)
-	assert.Equal(s, lower, s.settle(lower))
+	s.assertPauseKeepsCount()
+}
+
+// assertPauseKeepsCount checks the count after a deploy that asked for a lower one.
+func (s *service) assertPauseKeepsCount() {
+	s.Helper()
+	if s.bed.preserves {
+		s.assertSteady(demanded)
+	} else {
+		assert.Equal(s, lower, s.settle(lower))
+	}
+}
+
+func lowerDuringPauseFromGit(s *service) {
+	r := autoscaled()
+	s.begin(scaling, r)
+	r.paused = true
+	s.deploy(r)
+	s.awaitGuard("the guard knows of the pause", func() bool { return strings.Contains(s.guard(), workload+"@keep") })
+
+	s.deploy(r.withNewImage().withReplicas(lower))
+
+	s.assertPauseKeepsCount()
+}
+
+func stopFromGit(s *service) {
+	r := autoscaled()
+	s.begin(scaling, r)
+
+	r.paused = true
+	s.deploy(r.withReplicas(0))
+
+	assert.Zero(s, s.settle(0))
+}
+
+// stopWorkerFromGit makes the manual's two commits, and then reverts them. There is work all the time.
+func stopWorkerFromGit(s *service) {
+	r := worker()
+	s.begin(scaling, r)
+
+	r.paused, r.dryRun = true, true
+	s.deploy(r)
+	s.awaitGuard("the guard has let go", func() bool { return !strings.Contains(s.guard(), workload) })
+	s.deploy(r.withReplicas(0))
+	require.Zero(s, s.settle(0))
+
+	s.deploy(worker().withReplicas(0))
+	assert.Equal(s, demanded, s.settle(demanded))
+}
+
+// startWorkerAtZero deploys a worker with 0 replicas, for which jobs are waiting.
+func startWorkerAtZero(s *service) {
+	s.setLoad(demanded)
+	s.deploy(release{}.withReplicas(0))
+
+	s.deploy(worker().withReplicas(0))
+
+	assert.Equal(s, demanded, s.settle(demanded))
 }
 
 // oldCountOfIdleWorker removes the AutoScaler after a deploy without a count has superseded one with a count.

@@ -69,11 +69,6 @@ var exceptions = []exception{
 		breaks:  []promise{staysSteady, converges}, warning: warningAtDeploy,
 	},
 	{
-		cells:   "Helm 3 does not send a 0 that is already stored, so an idle workload is woken when its AutoScaler goes",
-		matches: func(c cell) bool { return c.tool.name == helm3.name && c.state == idle && c.change == toZero },
-		breaks:  []promise{endsAtCount, staysSteady}, endsAt: only(minActive), warning: eventWoken,
-	},
-	{
 		cells:   "Argo CD prunes the old AutoScaler before it creates a renamed one, so an idle workload wakes briefly",
 		matches: func(c cell) bool { return c.tool.prunesFirst && c.state == idle && c.change == rename },
 		breaks:  []promise{staysSteady}, warning: eventWoken,

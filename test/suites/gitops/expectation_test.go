@@ -98,17 +98,16 @@ func (c cell) expectFixed(count int32) expectation {
 		// The tool sees no difference, or its 0 may be a copy. In doubt the workload is woken, until the tool heals it.
 		return endsAt(0, minActive)
 	case c.state == idle:
-		return endsAt(0)
+		// With minReplicas: 0, a deploy's 0 is no stop, so the workload is woken when its AutoScaler goes.
+		return endsAt(minActive).with(eventWoken)
 	case c.state == waiting, c.tool.prunesFirst:
 		// The count arrives either while an AutoScaler holds the workload, or while none does.
 		return endsAt(count, before)
-	case c.preserves && c.tool.dryRunsFirst && (count > 0 || c.stateIs(paused, waking)):
+	case c.preserves && c.tool.dryRunsFirst && (count > 0 || c.state == waking):
 		// The guard keeps the count in the dry run, so the tool sends nothing until its next interval.
 		return endsAt(before)
-	case c.state == paused:
-		return endsAt(before).with(warningAtDeploy)
 	case count == 0 && c.state == waking:
-		// The first 0 after a wake is taken for a stale copy.
+		// With minReplicas: 0, a deploy's 0 is no stop.
 		return endsAt(before).with(warningAtDeploy)
 	case count == 0:
 		return endsAt(0).with(warningAtDeploy)

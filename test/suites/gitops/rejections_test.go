@@ -17,17 +17,15 @@ import (
 // testRejections follows the advice that a deploy's rejection or warning gives, and the manual's for a rollback.
 func testRejections(bed *testbed) {
 	for name, test := range map[string]func(*service){
-		"an HPA follows a dry run":                   hpaAfterDryRun,
-		"the emergency patch can be undone":          undoEmergencyPatch,
-		"an AutoScaler replaces an HPA with Wait":    waitForHPA,
-		"a rename is rolled back with Wait":          rollBackWithWait(renameWithWait),
-		"a new HPA is rolled back with Wait":         rollBackWithWait(replaceWithHPA),
-		"a rename is rolled back without Wait":       rollBackWithoutWait(renameWithWait, "autoscaler renamed"),
-		"a new HPA is rolled back without Wait":      rollBackWithoutWait(replaceWithHPA, "hpa "+workload),
-		"a rename follows a stranger's removal":      renameWhileStrangerWaits,
-		"a rollback follows a stranger's removal":    rollBackWhileStrangerWaits,
-		"a new worker starts by ignoring its 0":      startByIgnoringZero,
-		"a new worker starts when it is scaled to 1": startByScaling,
+		"an HPA follows a dry run":                hpaAfterDryRun,
+		"the emergency patch can be undone":       undoEmergencyPatch,
+		"an AutoScaler replaces an HPA with Wait": waitForHPA,
+		"a rename is rolled back with Wait":       rollBackWithWait(renameWithWait),
+		"a new HPA is rolled back with Wait":      rollBackWithWait(replaceWithHPA),
+		"a rename is rolled back without Wait":    rollBackWithoutWait(renameWithWait, "autoscaler renamed"),
+		"a new HPA is rolled back without Wait":   rollBackWithoutWait(replaceWithHPA, "hpa "+workload),
+		"a rename follows a stranger's removal":   renameWhileStrangerWaits,
+		"a rollback follows a stranger's removal": rollBackWhileStrangerWaits,
 	} {
 		for _, tool := range []tool{helm3, helm4, fluxTool} {
 			bed.run("rejection/"+name+"/"+tool.name, tool, test)
@@ -174,36 +172,6 @@ func rollBackWhileStrangerWaits(s *service) {
 	first.rollback = true
 
 	s.deployPastStranger(first)
-
-	s.assertScales()
-}
-
-// deployStoppedWorker deploys a worker with 0 replicas, for which jobs are waiting. The workload comes first, because
-// only one that exists causes the warning.
-func (s *service) deployStoppedWorker() {
-	s.Helper()
-	s.setLoad(demanded)
-	s.deploy(release{}.withReplicas(0))
-	s.deploy(worker().withReplicas(0))
-	s.assertTold("stopped; set scaleToZero.ignoreManifestZero if its manifest has replicas: 0, or else scale it to 1")
-	s.awaitReason(v1alpha1.ReasonTargetAtZero)
-	s.startWatching()
-}
-
-func startByIgnoringZero(s *service) {
-	s.deployStoppedWorker()
-
-	r := s.current
-	r.ignoreManifestZero = true
-	s.deploy(r)
-
-	s.assertScales()
-}
-
-func startByScaling(s *service) {
-	s.deployStoppedWorker()
-
-	s.shell(s.TempDir(), "kubectl -n production scale deployment "+workload+" --replicas=1")
 
 	s.assertScales()
 }

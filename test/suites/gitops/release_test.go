@@ -29,9 +29,9 @@ type release struct {
 	// autoScaler is the AutoScaler's name, or empty if there is none.
 	autoScaler string
 	// The following are fields of the AutoScaler.
-	profile                                 string
-	dryRun, scaleToZero, ignoreManifestZero bool
-	windowSeconds                           int
+	profile                     string
+	dryRun, paused, scaleToZero bool
+	windowSeconds               int
 	// withoutWait leaves out claimPolicy, which is otherwise Wait.
 	withoutWait bool
 	// rollback makes Helm roll back to its first revision, which this release must equal. For the other
@@ -60,7 +60,7 @@ func (r release) image() string { return fmt.Sprintf("example.com/%s:%d", worklo
 func (r release) values() map[string]any {
 	values := map[string]any{
 		"image": r.image(), "annotations": r.annotations, "hpa": r.hpa, "autoScaler": r.autoScaler, "profile": r.profile, "dryRun": r.dryRun,
-		"scaleToZero": r.scaleToZero, "ignoreManifestZero": r.ignoreManifestZero, "windowSeconds": r.windowSeconds, "withoutWait": r.withoutWait,
+		"paused": r.paused, "scaleToZero": r.scaleToZero, "windowSeconds": r.windowSeconds, "withoutWait": r.withoutWait,
 	}
 	if r.replicas != nil {
 		values["replicas"] = strconv.Itoa(int(*r.replicas)) // A template would treat the number 0 as unset.

@@ -21,16 +21,8 @@ func testOpenTofu(bed *testbed) {
 		tool, prefix := tool{name: resource, start: startTofu(resource)}, "OpenTofu/"+resource+"/"
 		bed.run(prefix+"the count rises", tool, countChangesAfterPlan(higher))
 		bed.run(prefix+"the count falls", tool, countChangesAfterPlan(lower))
-		bed.run(prefix+"a worker wakes, and is stopped with advice", tool, func(s *service) {
+		bed.run(prefix+"a worker wakes", tool, func(s *service) {
 			s.wakeAfterPlan(worker())
-			assert.Zero(s, s.settle(0))
-			s.assertTold(`^autoscalers: .*ignoreManifestZero: Terraform`)
-			s.assertTold(`^event Warning TargetAtZero: .*Terraform.*ignoreManifestZero`)
-		})
-		bed.run(prefix+"a worker with ignoreManifestZero wakes", tool, func(s *service) {
-			r := worker()
-			r.ignoreManifestZero = true
-			s.wakeAfterPlan(r)
 			s.assertTofuConverges(demanded)
 		})
 	}
@@ -39,7 +31,7 @@ func testOpenTofu(bed *testbed) {
 		t.write("autoscaler.tf", []byte(strings.ReplaceAll(block(s.T, "gitops", "# autoscaler.tf"), "production", s.namespace)))
 		s.applyLater(worker(), func() {})
 		assert.Empty(s, s.heal())
-		assert.True(s, s.autoScalers()[0].IgnoresManifestZero())
+		assert.Zero(s, s.autoScalers()[0].Spec.MinReplicas)
 	})
 }
 
@@ -60,7 +52,7 @@ func (s *service) wakeAfterPlan(r release) {
 		s.setLoad(demanded)
 		s.awaitCount(demanded)
 		isOver := func() bool { return !strings.Contains(s.guard(), "@idle") && !strings.Contains(s.guard(), "@woken") }
-		require.True(s, s.reaches(2*waitTimeout, isOver), "the guard ignores a 0 only for a minute after the wake")
+		require.True(s, s.reaches(2*waitTimeout, isOver), "the rule for a 0 shortly after a wake no longer applies")
 		s.bed.AwaitScaleGuards(s.T, s.namespace)
 	})
 }

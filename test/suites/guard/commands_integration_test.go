@@ -78,7 +78,7 @@ func testCommands(t *testing.T, e *env.Env) {
 		"stop one that has just woken": {state: woken, request: deploy(0), needsMutation: true, want: 0},
 		"undo a stop":                  {state: running, request: deploy(0), want: 5},
 		"undo a start during a pause":  {state: pausedAtZero, request: deploy(2), want: 0},
-		"end at the count of a pause":  {state: pausedAtFive, request: deploy(2), want: 5},
+		"end at the count of a pause":  {state: paused, request: deploy(2), want: 5},
 		"end at the count of an HPA":   {state: keptForHPA, request: deploy(2), want: 5},
 		"list the HPAs":                {state: keptForHPA, request: createHPA("second"), want: 5},
 		"let a person scale":           {state: running, request: scale(8), next: scale(8), want: 8},

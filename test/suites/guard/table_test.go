@@ -31,16 +31,15 @@ var (
 	running      = state{name: "running at 5", count: 5, binding: &spec{Guard: closed}}
 	idle         = state{name: "idle at 0", binding: &spec{Guard: closed, Idle: true}}
 	woken        = state{name: "just woken to 5", count: 5, binding: &spec{Guard: closed, WokenAt: new(metav1.NewTime(time.Now()))}}
-	ignoresZero  = state{name: "at 5, with `ignoreManifestZero`", count: 5, binding: &spec{Guard: closed, IgnoreManifestZero: true}}
+	ignoresZero  = state{name: "at 5, with `minReplicas: 0`", count: 5, binding: &spec{Guard: closed, IgnoreManifestZero: true}}
 	stopped      = state{name: "stopped at 0", binding: &spec{Stopped: true}}
-	paused       = state{name: "paused at 5", count: 5, binding: &spec{Pause: v1alpha1.PauseWarn}}
-	pausedAtFive = state{name: "after `pause --replicas 5`", count: 5, binding: &spec{Pause: v1alpha1.PauseKeepCount}}
-	pausedAtZero = state{name: "after `pause --replicas 0`", binding: &spec{Pause: v1alpha1.PauseKeepCount}}
+	paused       = state{name: "paused at 5", count: 5, binding: &spec{Pause: v1alpha1.PauseKeepCount}}
+	pausedAtZero = state{name: "paused at 0", binding: &spec{Pause: v1alpha1.PauseKeepCount}}
 	waiting      = state{name: "at 5, its AutoScaler waiting for an HPA", count: 5, binding: &spec{}, phase: v1alpha1.PhaseContended, hpa: true}
 	keptForHPA   = state{name: "at 5, under an HPA with `keep-count`", count: 5, hpa: true, namespaceLabel: "true"}
 	unmanaged    = state{name: "any other at 5", count: 5, namespaceLabel: "true"}
 
-	pausedIgnoringZero = state{name: "paused at 5, with `ignoreManifestZero`", count: 5, binding: &spec{Pause: v1alpha1.PauseWarn, IgnoreManifestZero: true}}
+	pausedIgnoringZero = state{name: "paused at 5, with `minReplicas: 0`", count: 5, binding: &spec{Pause: v1alpha1.PauseKeepCount, IgnoreManifestZero: true}}
 	listedAsIdle       = state{name: "woken before the guard has heard of it", count: 5, binding: idle.binding}
 	listedAsRunning    = state{name: "stopped before the guard has heard of it", binding: running.binding}
 	heldAndOptedOut    = state{name: "held, with keep-count false", count: 5, binding: running.binding, label: "false"}
@@ -132,13 +131,11 @@ var documented = []row{
 	{woken, deploy(0), is(5).warned(keptRunning), is(0).warned(interrupts)},
 	{ignoresZero, deploy(0), is(5).warned(keptRunning), is(0).warned(interrupts)},
 	{stopped, deploy(2), is(2), is(2)},
-	{paused, deploy(2), is(2).warned(lowers), is(2).warned(lowers)},
+	{paused, deploy(2), is(5).warned(keptPaused), is(2).warned(lowers)},
 	{paused, deploy(8), is(8).warned(raises), is(8).warned(raises)},
+	{paused, deploy(0), is(0).warned(lowers), is(0).warned(lowers)},
+	{paused, scale(2), is(2), is(2)},
 	{pausedIgnoringZero, deploy(0), is(5).warned(keptPaused), is(0).warned(lowers)},
-	{pausedAtFive, deploy(2), is(5).warned(keptPaused), is(2).warned(lowers)},
-	{pausedAtFive, deploy(0), is(5).warned(keptPaused), is(0).warned(lowers)},
-	{pausedAtFive, deploy(8), is(8).warned(raises), is(8).warned(raises)},
-	{pausedAtFive, scale(2), is(2), is(2)},
 	{pausedAtZero, deploy(2), is(2).warned(raises), is(2).warned(raises)},
 	{waiting, deploy(2), is(2).warned(lowers), is(2).warned(lowers)},
 	{keptForHPA, deploy(2), is(5).warned(keptHPACount), is(2).warned(lowersHPACount)},
@@ -161,7 +158,8 @@ var details = []row{
 	{listedAsRunning, deploy(2), is(2), is(2)},
 	{paused, deploy(noCount), is(5), is(5)},
 	{paused, scale(8), is(8), is(8)},
-	{pausedAtFive, deploy(noCount), is(5), is(5)},
+	{pausedIgnoringZero, deploy(2), is(5).warned(keptPaused), is(2).warned(lowers)},
+	{pausedIgnoringZero, scale(0), is(0), is(0)},
 	{heldAndOptedOut, deploy(2), is(5).warned(kept), is(2).warned(changes)},
 	{running, deploy(2).byBreakGlass(), is(2), is(2)},
 	{running, scale(8).byBreakGlass(), is(8), is(8)},

@@ -134,14 +134,14 @@ func (d dice) drawSetup() {
 	if len(s.metrics) == 0 || d.chance(15) {
 		d.drawSchedule()
 	}
-	s.minActive, s.startIdle, s.ignoresZero = oneOf[int32](d, 1, 1, 2), d.chance(50), d.chance(40)
+	s.minActive = oneOf[int32](d, 1, 1, 2)
 	s.bounds = d.bounds()
 	s.scaler = oneOf(d, autoScaler, autoScaler, autoScaler, autoScaler, hpa, noScaler)
 	if s.scaler == hpa && s.kind == opaqueKind {
 		s.scaler = noScaler // An HPA needs a selector.
 	}
 	s.replicas = oneOf(d, unset, unset, unset, 1, 3)
-	if s.scaler == autoScaler && s.bounds.low == 0 && (s.startIdle || s.ignoresZero) && d.chance(25) {
+	if s.scaler == autoScaler && s.bounds.low == 0 && d.chance(25) {
 		s.replicas = 0
 	}
 	s.established = d.chance(50)

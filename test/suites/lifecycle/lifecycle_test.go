@@ -41,8 +41,8 @@ type programs struct {
 	root             string
 	manager, plugin  string
 	operatorReplicas int
-	// These report whether the CRD has ignoreManifestZero, busyThreshold and podSettlingSeconds.
-	knowsManifestZero, knowsBusyPods, knowsSettling bool
+	// These report whether the CRD has busyThreshold and podSettlingSeconds.
+	knowsBusyPods, knowsSettling bool
 }
 
 // TestLifecycle takes its settings from the variables LIFECYCLE_*, which the package comment describes.
@@ -115,7 +115,7 @@ func buildPrograms(t *testing.T) programs {
 	}
 	crd, err := os.ReadFile(filepath.Join(p.root, "config", "crd", v1alpha1.GroupVersion.Group+"_autoscalers.yaml"))
 	require.NoError(t, err)
-	p.knowsManifestZero, p.knowsBusyPods = bytes.Contains(crd, []byte("ignoreManifestZero:")), bytes.Contains(crd, []byte("busyThreshold:"))
+	p.knowsBusyPods = bytes.Contains(crd, []byte("busyThreshold:"))
 	p.knowsSettling = bytes.Contains(crd, []byte("podSettlingSeconds:"))
 	return p
 }

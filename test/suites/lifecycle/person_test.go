@@ -116,7 +116,7 @@ func (p *person) mayPassForIdle(s *step, before, after *view) bool {
 	if before.paused() && before.owner.Spec.PausedUntil != nil {
 		return true
 	}
-	if before.scaler == autoScaler && p.adoptsZero(before.owner.Spec.MinReplicas) && !before.holds() {
+	if before.scaler == autoScaler && before.owner.Spec.MinReplicas == 0 && !before.holds() {
 		return true
 	}
 	if s.what == scaleByHand && before.holds() && p.remembersWake(s.before) {
@@ -161,9 +161,6 @@ func (p *person) mayInherit() (byDeploy bool) {
 func (p *person) hadHPA() bool {
 	return slices.ContainsFunc(p.revisions, func(r revision) bool { return r.scaler == hpa })
 }
-
-// adoptsZero reports whether an AutoScaler with this minimum is told to wake a 0 that it finds.
-func (p *person) adoptsZero(low int32) bool { return low == 0 && (p.startIdle || p.ignoresZero) }
 
 func (p *person) retry(ctx context.Context, s *step, attempt func() error) {
 	deadline := p.cluster.now().steady + retryFor
@@ -270,7 +267,9 @@ func (p *person) deploy(ctx context.Context, s *step, v *view, next revision) {
 		s.blurs = p.blurredByChange(v, next)
 	}
 	s.deploys, s.zero = true, p.zeroOfDeploy(s, v, next, changesScaler)
-	if next.replicas == 0 && p.ignoresZero && !v.showsStop() {
+	// The workload may be updated before its AutoScaler, so either minimum can apply.
+	ignoresZero := next.bounds.low == 0 || (v.scaler == autoScaler && v.owner.Spec.MinReplicas == 0)
+	if next.replicas == 0 && ignoresZero && !v.showsStop() {
 		s.blurs = append(s.blurs, stopped)
 	}
 	s.notes = append(s.notes, fmt.Sprintf("%s, %s, bounds %d to %d", next.scaler, describeReplicas(next.replicas), next.bounds.low, next.bounds.high))
@@ -298,15 +297,14 @@ func (p *person) deploy(ctx context.Context, s *step, v *view, next revision) {
 
 // zeroOfDeploy is the meaning of a 0 that the deploy of a revision writes.
 func (p *person) zeroOfDeploy(s *step, v *view, next revision, changesScaler bool) zero {
-	ignored := p.ignoresZero && next.bounds.low == 0
 	switch {
-	case s.what == firstDeploy && next.scaler == autoScaler && p.adoptsZero(next.bounds.low):
+	case s.what == firstDeploy && next.scaler == autoScaler && next.bounds.low == 0:
 		return entrusted
 	case changesScaler || next.replicas != 0:
 		return ambiguous
 	case v.scaler == autoScaler && !v.holds() && p.hadHPA():
 		return ambiguous // The takeover is still to come, and restores a count that a deploy has lowered.
-	case !ignored || next.scaler != autoScaler:
+	case next.bounds.low > 0 || next.scaler != autoScaler:
 		return stopped
 	case v.holds() && !v.paused() && v.binding.Spec.Guard == v1alpha1.GuardClosed:
 		return entrusted
@@ -322,7 +320,7 @@ func (p *person) blurredByChange(v *view, next revision) []zero {
 	if v.scaler == autoScaler && knownAsPaused || next.scaler != autoScaler && next.replicas == 0 {
 		blurs = append(blurs, idle)
 	}
-	if next.scaler == autoScaler && (p.adoptsZero(next.bounds.low) || p.mayInherit()) && p.knownStop != p.lastChange() {
+	if next.scaler == autoScaler && (next.bounds.low == 0 || p.mayInherit()) && p.knownStop != p.lastChange() {
 		blurs = append(blurs, stopped)
 	}
 	return blurs

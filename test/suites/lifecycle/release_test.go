@@ -242,11 +242,7 @@ spec:
 		text += fmt.Sprintf("  podSettlingSeconds: %.0f\n", s.settling.Seconds())
 	}
 	if r.bounds.low == 0 {
-		text += fmt.Sprintf("  scaleToZero:\n    minActiveReplicas: %d\n    startIdle: %t\n", s.minActive, s.startIdle)
-		// The user of a release that lacks the field has the same manifest and the same hopes.
-		if s.ignoresZero && s.cluster.knowsManifestZero {
-			text += "    ignoreManifestZero: true\n"
-		}
+		text += fmt.Sprintf("  scaleToZero:\n    minActiveReplicas: %d\n", s.minActive)
 	}
 	return text + s.scheduleManifest()
 }

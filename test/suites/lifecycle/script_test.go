@@ -27,11 +27,9 @@ type setup struct {
 	scaler   scaler
 	replicas int32
 	bounds   bounds
-	// minActive, startIdle and ignoresZero apply while the minimum is 0.
-	minActive   int32
-	startIdle   bool
-	ignoresZero bool
-	schedule    schedule
+	// minActive applies while the minimum is 0.
+	minActive int32
+	schedule  schedule
 	// established makes the first pods an hour old, so that they are past any warm-up.
 	established bool
 	// jobsWindow is the time that a sample of the metric jobs says it spans.
@@ -320,7 +318,7 @@ func (s *script) String() string {
 		fmt.Fprintf(&text, "a scale-down waits for long jobs for %s, and knows them by %s\n", s.busyWait, s.busyBy)
 	}
 	if s.canWake() {
-		fmt.Fprintf(&text, "with a minimum of 0: minActiveReplicas %d, startIdle %t, ignoreManifestZero %t\n", s.minActive, s.startIdle, s.ignoresZero)
+		fmt.Fprintf(&text, "with a minimum of 0: minActiveReplicas %d\n", s.minActive)
 	}
 	if s.schedule.effect != "" {
 		fmt.Fprintf(&text, "schedule: %s (%d), %s\n", s.schedule.effect, s.schedule.replicas, s.schedule.period)

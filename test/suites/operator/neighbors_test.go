@@ -52,11 +52,8 @@ func newNeighbor(t *testing.T, build func(*builders.AutoScaler) *builders.AutoSc
 
 func asItIs(a *builders.AutoScaler) *builders.AutoScaler { return a }
 
-func toZero(settings v1alpha1.ScaleToZero) func(*builders.AutoScaler) *builders.AutoScaler {
-	settings.CooldownSeconds = new(int32(0))
-	return func(a *builders.AutoScaler) *builders.AutoScaler {
-		return a.Bounds(0, 20).Activation("0").ScaleToZero(settings)
-	}
+func toZero(a *builders.AutoScaler) *builders.AutoScaler {
+	return a.Bounds(0, 20).Activation("0").ScaleToZero(v1alpha1.ScaleToZero{CooldownSeconds: new(int32(0))})
 }
 
 func (n *neighbor) awaitGuard() {
@@ -123,8 +120,8 @@ func TestDownscalers(t *testing.T) {
 		n := newNeighbor(t, asItIs)
 		eventually(n.cluster, 4, func() int32 { return n.patch(1, client.DryRunAll) }, "the guard keeps the count")
 	})
-	t.Run("a 0 has no effect with ignoreManifestZero", func(t *testing.T) {
-		n := newNeighbor(t, toZero(v1alpha1.ScaleToZero{IgnoreManifestZero: true}))
+	t.Run("a 0 has no effect with minReplicas: 0", func(t *testing.T) {
+		n := newNeighbor(t, toZero)
 		eventually(n.cluster, 4, func() int32 { return n.patch(0, client.DryRunAll) }, "the guard keeps the count")
 	})
 }

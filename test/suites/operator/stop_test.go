@@ -54,30 +54,27 @@ func TestUnrecordedStop(t *testing.T) {
 	config := "endpoints: [{name: main, url: '" + e.Metrics.URL() + "'}]"
 	e.StartOperator(t, env.OperatorOptions{Config: config, Kubeconfig: records.proxy.Start(t, records)})
 
-	woken := func(t *testing.T, settings v1alpha1.ScaleToZero) (*neighbor, *v1alpha1.AutoScaler) {
+	woken := func(t *testing.T) (*neighbor, *v1alpha1.AutoScaler) {
 		t.Helper()
 		c := newCluster(t, e)
 		c.load(400)
-		settings.StartIdle = true
-		a := toZero(settings)(c.autoscaler("web")).Obj()
+		a := toZero(c.autoscaler("web")).Obj()
 		c.create(builders.Deployment(c.namespace, "web", 0), a)
 		c.awaitReplicas("web", 4, "the workload wakes")
 		eventually(c, true, func() bool { return c.bindingOf("web").Spec.WokenAt != nil }, "the wake is recorded")
 		return &neighbor{cluster: c, tool: c.As(t, c.Config)}, a
 	}
 
-	for name, settings := range map[string]v1alpha1.ScaleToZero{"after a wake": {}, "with ignoreManifestZero": {IgnoreManifestZero: true}} {
-		t.Run("outlasts a deploy of 0 "+name, func(t *testing.T) {
-			n, _ := woken(t, settings)
-			records.stopUnrecorded(n)
-			records.fails.Store(false)
-			n.awaitReason("web", v1alpha1.ConditionTargetAvailable, "False "+v1alpha1.ReasonTargetAtZero, "the workload is stopped")
-			assert.Zero(t, n.replicas("web"))
-		})
-	}
+	t.Run("outlasts a deploy of 0", func(t *testing.T) {
+		n, _ := woken(t)
+		records.stopUnrecorded(n)
+		records.fails.Store(false)
+		n.awaitReason("web", v1alpha1.ConditionTargetAvailable, "False "+v1alpha1.ReasonTargetAtZero, "the workload is stopped")
+		assert.Zero(t, n.replicas("web"))
+	})
 
 	t.Run("is passed on if that deploy removes the AutoScaler", func(t *testing.T) {
-		n, a := woken(t, v1alpha1.ScaleToZero{IgnoreManifestZero: true})
+		n, a := woken(t)
 		records.stopUnrecorded(n)
 		failed := records.failed.Load()
 		require.NoError(t, n.user.Delete(t.Context(), a))

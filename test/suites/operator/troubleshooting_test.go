@@ -22,13 +22,15 @@ func (r *reader) troubleshooting() {
 		scaler("search").Window(0).Metric("requests", qps, "100").Metric("queue", noSeries, "10").Obj(),
 		builders.Deployment(r.namespace, "mailer", 1),
 		scaler("mailer").Bounds(0, 10).Metric("queue", noSeries, "10").Activation("0").Obj(),
-		builders.Deployment(r.namespace, "reports", 0),
+		builders.Deployment(r.namespace, "reports", demanded),
 		scaler("reports").Bounds(0, 10).Metric("queue", qps, "100").Activation("0").Obj(),
 	)
 	r.awaitReason("web", v1alpha1.ConditionScalingLimited, "True AtMaxReplicas", "it does not scale up")
 	r.awaitReason("search", v1alpha1.ConditionScalingLimited, "True SomeMetricsInvalid", "it does not scale down")
 	r.awaitReason("search", v1alpha1.ConditionMetricsAvailable, "False NoData", "the second metric has been queried")
 	r.awaitReason("mailer", v1alpha1.ConditionScalingLimited, "True AllMetricsInvalid", "it does not sleep")
+	r.awaitReason("reports", v1alpha1.ConditionReady, "True Managing", "it runs")
+	r.run("kubectl -n production scale deployment reports --replicas=0")
 	r.awaitReason("reports", v1alpha1.ConditionReady, "True TargetAtZero", "it does not wake")
 	eventually(r.cluster, true, func() bool {
 		_, err := r.shell.Type(r.Context(), "kubectl -n production scale deployment web --replicas=1 --dry-run=server")

@@ -117,8 +117,8 @@ spec:
                   It is recorded before the count is set to 0, and survives a change of the owner.
                 type: boolean
               ignoreManifestZero:
-                description: ignoreManifestZero is the owner's scaleToZero.ignoreManifestZero,
-                  which the guard needs.
+                description: 'ignoreManifestZero means that the owner has minReplicas:
+                  0, so the guard keeps a deploy from stopping the workload.'
                 type: boolean
               ownerRef:
                 description: ownerRef is the AutoScaler that owns the replica count.
@@ -136,8 +136,8 @@ spec:
                   if the binding is free.
                 type: string
               pause:
-                description: pause is set while the owner is paused, and says what
-                  the guard does with a deploy that lowers the count.
+                description: pause is set while the owner is paused. The guard then
+                  keeps deploys from lowering the count.
                 enum:
                 - Warn
                 - KeepCount

@@ -98,11 +98,7 @@ func (d *Draft) noteManifestZero() {
 	atZero := d.neighbor(d.Source, func(u *unstructured.Unstructured) bool {
 		return isAtZero(u) && u.GetKind() == d.Source.WorkloadKind() && u.GetName() == d.Source.WorkloadName()
 	})
-	switch {
-	case atZero == nil || d.Source.GetKind() != input.KindScaledObject:
-	case d.scalesToZero():
-		d.note(Remark, "The manifest of %s %q has replicas: 0. With scaleToZero.ignoreManifestZero, deploying it does not stop the workload.", atZero.GetKind(), atZero.GetName())
-	default:
+	if atZero != nil && d.Source.GetKind() == input.KindScaledObject && !d.scalesToZero() {
 		d.note(NeedsReview, "The manifest of %s %q has replicas: 0, which KEDA raises again. After the handover, every deploy would stop the workload for good, so remove the field first (docs/tasks/gitops.md#remove-replicas).", atZero.GetKind(), atZero.GetName())
 	}
 }

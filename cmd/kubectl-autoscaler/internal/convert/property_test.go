@@ -277,7 +277,7 @@ func TestGeneratedAutoscalers(t *testing.T) {
 				out, advice, source := convert()
 				requireValid(t, out, source)
 				if strings.Contains(out, "minReplicas: 0\n") {
-					assert.Contains(t, out, "startIdle: true", "an idle workload must still wake after the handover")
+					assert.NotRegexp(t, "startIdle|ignoreManifestZero", out+advice, "these fields have no effect")
 					assert.GreaterOrEqual(t, strings.Count(out, "activationThreshold:"), strings.Count(out, "kind: MetricProfile"), "every query must wake it")
 				}
 				assert.NotRegexp(t, `(?m): null$|<nil>|Internal error|%!`, out+advice)

@@ -25,7 +25,7 @@ type cannotWakeError string
 func (e cannotWakeError) Error() string { return string(e) }
 
 // scalesToZero is known before the metrics are added, because they differ for such a draft.
-func (d *Draft) scalesToZero() bool { return d.AutoScaler.Spec.ScaleToZero != nil }
+func (d *Draft) scalesToZero() bool { return d.AutoScaler.Spec.MinReplicas == 0 }
 
 // noteStaysAwake explains why the draft has a higher minimum than its source.
 func (d *Draft) noteStaysAwake(reason cannotWakeError) {
@@ -50,8 +50,9 @@ func (d *Draft) addAlwaysOn() error {
 		return cannotWakeError(d.awakeBecause)
 	}
 	name := d.scheduleName("always-on")
+	awake := max(ptr.Deref(s.ScaleToZero, v1alpha1.ScaleToZero{}).MinActiveReplicas, 1)
 	// Each period overlaps the next.
-	s.Schedules = append(s.Schedules, v1alpha1.Schedule{Name: name, Start: "0 0 * * *", DurationSeconds: 2 * 86400, MinReplicas: new(max(s.ScaleToZero.MinActiveReplicas, 1))})
+	s.Schedules = append(s.Schedules, v1alpha1.Schedule{Name: name, Start: "0 0 * * *", DurationSeconds: 2 * 86400, MinReplicas: &awake})
 	d.note(NeedsReview, "The %s scales to zero, but the draft's schedule %s keeps it awake, because %s. Remove the schedule if you accept that.", d.Source.GetKind(), name, d.awakeBecause)
 	return nil
 }
@@ -73,8 +74,7 @@ func (s *scaledObjectSpec) wantsZero() bool {
 }
 
 // setKEDAZero lowers the minimum to 0. It always sets the cooldown, because KEDA's default does not depend on the
-// scale-down window. KEDA wakes a workload regardless of who scaled it to 0, so any 0 that it leaves behind is idle,
-// and its users write replicas: 0 in manifests.
+// scale-down window.
 func (d *Draft) setKEDAZero(s *scaledObjectSpec) {
 	wanted := ptr.Deref(s.CooldownPeriod, kedaCooldownSeconds)
 	cooldown := min(max(wanted, 0), maxCooldownSeconds)
@@ -82,7 +82,7 @@ func (d *Draft) setKEDAZero(s *scaledObjectSpec) {
 		d.note(NeedsReview, "cooldownPeriod is lowered from %d to %d, the most that an AutoScaler allows.", wanted, cooldown)
 	}
 	out := &d.AutoScaler.Spec
-	out.ScaleToZero = &v1alpha1.ScaleToZero{CooldownSeconds: &cooldown, StartIdle: true, IgnoreManifestZero: true}
+	out.ScaleToZero = &v1alpha1.ScaleToZero{CooldownSeconds: &cooldown}
 	if out.MinReplicas > 1 {
 		out.ScaleToZero.MinActiveReplicas = out.MinReplicas
 	}
@@ -94,7 +94,7 @@ func (d *Draft) setKEDAZero(s *scaledObjectSpec) {
 	} else if polling != nil {
 		d.note(Remark, "pollingInterval is not needed: the AutoScaler reads its metrics every 15 s, even while the workload is idle.")
 	}
-	d.note(General, "KEDA wakes a workload at 0, no matter who scaled it there. A draft that scales to zero does so after a deploy, a patch or an edit that sets replicas: 0 (ignoreManifestZero), but kubectl scale --replicas=0 stops it until someone scales it up again.")
+	d.note(General, "KEDA wakes a workload at 0, no matter who scaled it there. A draft that scales to zero does so after a deploy, a patch or an edit that sets replicas: 0, but kubectl scale --replicas=0 stops it until someone scales it up again.")
 }
 
 // noteKEDAZeroDifferences compares the finished draft with KEDA, which moves to and from 0 without its HPA. It must
@@ -203,9 +203,11 @@ func (d *Draft) setHPAZero(metrics []autoscalingv2.MetricSpec) {
 		return
 	}
 	out := &d.AutoScaler.Spec
-	out.MinReplicas, out.ScaleToZero = 0, &v1alpha1.ScaleToZero{StartIdle: !isStopped(d.Source.Unstructured)}
-	if !out.ScaleToZero.StartIdle {
-		d.note(NeedsReview, "Someone has scaled the workload to 0, so the HPA does not wake it, and neither does the draft. If the HPA may have scaled it to zero itself by the time you take over, set scaleToZero.startIdle: true.")
+	out.MinReplicas = 0
+	if isStopped(d.Source.Unstructured) {
+		out.Paused = true
+		out.PauseReason = "the workload was stopped under its HPA"
+		d.note(NeedsReview, "Someone has scaled the workload to 0, so the HPA does not wake it. An AutoScaler would, so the draft has paused: true. Remove it to let the workload wake.")
 	}
 	if d.UseProfiles && slices.ContainsFunc(metrics, func(m autoscalingv2.MetricSpec) bool { return m.Pods != nil }) {
 		d.keepAwake("the query that replaces its Pods metric has no data without pods")

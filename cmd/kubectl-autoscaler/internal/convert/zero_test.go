@@ -30,11 +30,11 @@ const (
 
 func TestScaledObjectToZero(t *testing.T) {
 	for name, tc := range map[string]struct{ fields, want string }{
-		"has KEDA's defaults":                     {"", "{cooldownSeconds: 300, startIdle: true, ignoreManifestZero: true}"},
-		"keeps a cooldown of 0":                   {"minReplicaCount: 0, cooldownPeriod: 0", "{cooldownSeconds: 0, startIdle: true, ignoreManifestZero: true}"},
-		"keeps the minimum while it is active":    {"idleReplicaCount: 0, minReplicaCount: 3", "{cooldownSeconds: 300, startIdle: true, ignoreManifestZero: true, minActiveReplicas: 3}"},
-		"needs no active minimum of 1":            {"idleReplicaCount: 0, minReplicaCount: 1", "{cooldownSeconds: 300, startIdle: true, ignoreManifestZero: true}"},
-		"needs no initial cooldown that is short": {"initialCooldownPeriod: 60, cooldownPeriod: 90", "{cooldownSeconds: 90, startIdle: true, ignoreManifestZero: true}"},
+		"has KEDA's defaults":                     {"", "{cooldownSeconds: 300}"},
+		"keeps a cooldown of 0":                   {"minReplicaCount: 0, cooldownPeriod: 0", "{cooldownSeconds: 0}"},
+		"keeps the minimum while it is active":    {"idleReplicaCount: 0, minReplicaCount: 3", "{cooldownSeconds: 300, minActiveReplicas: 3}"},
+		"needs no active minimum of 1":            {"idleReplicaCount: 0, minReplicaCount: 1", "{cooldownSeconds: 300}"},
+		"needs no initial cooldown that is short": {"initialCooldownPeriod: 60, cooldownPeriod: 90", "{cooldownSeconds: 90}"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			a, _, advice := drafted(t, kedaToZero(tc.fields, redisTrigger, cpuOnly))
@@ -97,14 +97,14 @@ func TestScaledObjectToZero(t *testing.T) {
 	t.Run("can wake after a pause at 0", func(t *testing.T) {
 		a, _, _ := drafted(t, withMetadata(kedaToZero("", redisTrigger), "{name: web, annotations: {"+pausedReplicasAnnotation+": '0'}}"))
 		assert.True(t, a.Spec.Paused)
-		assert.True(t, a.Spec.ScaleToZero.StartIdle)
+		assert.Zero(t, a.Spec.MinReplicas)
 	})
 	t.Run("is kept awake by a schedule if a trigger is not translated", func(t *testing.T) {
 		a, _, advice := drafted(t, kedaToZero("idleReplicaCount: 0, minReplicaCount: 2", redisTrigger, "type: azure-queue"))
 		for _, at := range []string{"2027-03-28T00:00:00Z", "2027-10-31T23:59:59Z"} {
 			assert.EqualValues(t, 2, minimumAt(t, a, at))
 		}
-		assert.True(t, a.StartsIdle(), "it may be at 0 when it is handed over")
+		assert.Zero(t, a.Spec.MinReplicas, "it may be at 0 when it is handed over")
 		assert.Contains(t, advice, "it would miss the work")
 	})
 	t.Run("warns that an empty result keeps it awake", func(t *testing.T) {
@@ -145,7 +145,8 @@ func TestHPAToZero(t *testing.T) {
 			a, _, _ := drafted(t, hpa(external), "--metrics="+mode)
 
 			assert.Zero(t, a.Spec.MinReplicas)
-			assertYAML(t, "{startIdle: true}", a.Spec.ScaleToZero)
+			assert.Nil(t, a.Spec.ScaleToZero)
+			assert.False(t, a.Spec.Paused)
 			assert.Equal(t, []string{"0"}, thresholds(a))
 		})
 	}
@@ -156,7 +157,7 @@ func TestHPAToZero(t *testing.T) {
 	})
 	t.Run("leaves a workload stopped that someone scaled to 0", func(t *testing.T) {
 		a, _, advice := drafted(t, hpa(external)+"status: {conditions: [{type: ScalingActive, status: 'False', reason: ScalingDisabled}]}\n")
-		assert.False(t, a.Spec.ScaleToZero.StartIdle)
+		assert.True(t, a.Spec.Paused)
 		assert.Contains(t, advice, "Someone has scaled the workload to 0")
 	})
 	t.Run("keeps a replica if nothing could wake it", func(t *testing.T) {

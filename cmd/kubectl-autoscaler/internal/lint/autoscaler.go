@@ -172,11 +172,8 @@ func (a *autoscaler) readAutoScaler(profiles map[string]*v1alpha1.MetricProfile)
 }
 
 func effectOfZero(a *v1alpha1.AutoScaler) string {
-	switch {
-	case a.IgnoresManifestZero():
+	if a.Spec.MinReplicas == 0 {
 		return "before Kubernetes 1.36 removes the running pods until the AutoScaler starts new ones"
-	case a.Spec.MinReplicas == 0:
-		return stopsWorkload + ", unless you set scaleToZero.ignoreManifestZero"
 	}
 	return stopsWorkload
 }

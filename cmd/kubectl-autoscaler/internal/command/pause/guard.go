@@ -21,6 +21,7 @@ import (
 	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/kube/guard"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/kube/targets"
 )
 
 // guardLag is how long the API server may take to enforce a change of a ScaleGuard.
@@ -73,14 +74,17 @@ func (s *session) mayKeepCounts() bool {
 	return !meta.IsNoMatchError(err)
 }
 
-// loweringWarning is empty if a deploy cannot lower the count that was just set.
-func (s *session) loweringWarning(ctx context.Context, kind workload.Kind, replicas int32) string {
-	if !s.mayKeepCounts() {
+// loweringWarning is empty if a deploy cannot lower the paused count.
+func (s *session) loweringWarning(ctx context.Context, replicas int32) string {
+	switch {
+	case replicas > 0 && !s.mayKeepCounts():
 		return "a deploy can lower this count, because the guard keeps it only on Kubernetes 1.36 or later"
+	case replicas <= 1:
+		return "" // The only lower count is 0, which a pause does not keep out.
 	}
 	wasLowered := false
 	err := wait.PollUntilContextTimeout(ctx, time.Second, guardLag, true, func(ctx context.Context) (bool, error) {
-		result, err := s.dryRunDeploy(ctx, kind, replicas-1)
+		result, err := s.dryRunDeploy(ctx, replicas-1)
 		wasLowered = wasLowered || err == nil && result < replicas
 		return result >= replicas, err
 	})
@@ -95,7 +99,11 @@ func (s *session) loweringWarning(ctx context.Context, kind workload.Kind, repli
 
 // dryRunDeploy returns the count that an update of the workload would leave. Unlike reading the guard's policies,
 // this needs no permission outside the namespace.
-func (s *session) dryRunDeploy(ctx context.Context, kind workload.Kind, replicas int32) (int32, error) {
+func (s *session) dryRunDeploy(ctx context.Context, replicas int32) (int32, error) {
+	kind, err := targets.Discover(ctx, s.client, workload.KeyOf(s.autoScaler.Spec.TargetRef).GroupKind())
+	if err != nil {
+		return 0, err
+	}
 	target, path := s.target(kind), strings.Split(kind.ReplicasField(), ".")
 	if err := unstructured.SetNestedField(target.Object, int64(replicas), path...); err != nil {
 		return 0, err

@@ -28,16 +28,17 @@ does not wake during a pause, even if the AutoScaler is deleted or an HPA takes 
 pause lasts until you resume, or for the time given with --for. Pausing again replaces both
 the end time and the reason.
 
-After --replicas, the guard keeps deploys from lowering the count until the pause ends. That
-needs Kubernetes 1.36, so the command checks it and warns if the count is not protected. A deploy
-can still raise the count, even from 0, and kubectl scale can change it.
+The guard keeps deploys from lowering the count until the pause ends. That needs Kubernetes 1.36,
+so the command checks it and warns if the count is not protected. A deploy can still raise the
+count, even from 0, and kubectl scale can change it. As without a pause, a deploy with replicas: 0
+stops the workload unless the AutoScaler has minReplicas: 0.
 
 Pausing works even while the operator's webhook is down. Resuming does not, so prefer --for.`
 
 const pauseExample = `  # Run 12 replicas for the next two hours
   kubectl autoscaler pause web --for 2h --replicas 12 --reason "INC-4711"
 
-  # Stop autoscaling for a day. A deploy can still change the count.
+  # Stop autoscaling for a day
   kubectl autoscaler pause web --for 1d`
 
 type pauseOptions struct {
@@ -60,7 +61,7 @@ func Command(streams cli.Streams) *cobra.Command {
 	o.addTo(c)
 	c.Flags().Var(&o.length, "for", "End the pause after this time, for example 90m, 2h or 1d. By default, it lasts until you resume.")
 	c.Flags().StringVar(&o.reason, "reason", "", "Reason for the pause. It is shown in the AutoScaler's conditions.")
-	c.Flags().Int32Var(&o.replicas, "replicas", 0, "Scale the workload to this count once the AutoScaler is paused, and keep deploys from lowering it.")
+	c.Flags().Int32Var(&o.replicas, "replicas", 0, "Scale the workload to this count once the AutoScaler is paused.")
 	return c
 }
 
@@ -77,9 +78,6 @@ func (o *pauseOptions) run(c *cobra.Command, args []string, streams cli.Streams)
 	if err := checkOwner(a); scales && err != nil {
 		return fmt.Errorf("--replicas: %w", err)
 	}
-	if scales || a.PausedAt(time.Now()) && a.Spec.PauseKeepsCount {
-		fields.KeepsCount = new(true)
-	}
 	ctx := c.Context()
 	if err := s.pause(ctx, streams, fields); err != nil {
 		return err
@@ -95,9 +93,6 @@ func (o *pauseOptions) run(c *cobra.Command, args []string, streams cli.Streams)
 		return err
 	}
 	s.leaveCount(ctx, streams)
-	if warning := s.openCountWarning(ctx, o.repeatedFlags(c)); warning != "" {
-		fmt.Fprintf(streams.Err, "warning: %s\n", warning)
-	}
 	return nil
 }
 
@@ -123,10 +118,7 @@ func (s *session) pause(ctx context.Context, streams cli.Streams, fields pauseFi
 	err := s.apply(ctx, fields)
 	if errors.Is(err, errNoWebhook) && wasPaused {
 		fmt.Fprintf(streams.Err, "warning: the current pause keeps its end and its reason, because %s\n", errNoWebhook)
-		err = nil
-		if fields.KeepsCount != nil {
-			err = s.patch(ctx, []byte(`{"spec":{"pauseKeepsCount":true}}`))
-		}
+		err = s.patch(ctx, []byte(`{"spec":{"pauseKeepsCount":true}}`))
 	}
 	if err != nil {
 		return err
@@ -144,6 +136,9 @@ func (s *session) leaveCount(ctx context.Context, streams cli.Streams) {
 		fmt.Fprintf(streams.Err, "warning: %s is idle and does not wake during the pause, and stays at 0 if the AutoScaler is deleted or an HPA takes over; "+
 			"to run it, pause again with --replicas\n", workload.KeyOf(a.Spec.TargetRef).Describe())
 	}
+	if checkOwner(s.autoScaler) == nil {
+		s.warnOfLowering(ctx, streams, s.currentCount(ctx))
+	}
 }
 
 // setCount scales the workload, and says what can change that count.
@@ -153,7 +148,7 @@ func (s *session) setCount(ctx context.Context, streams cli.Streams, replicas in
 	}
 	a := s.autoScaler
 	target := workload.KeyOf(a.Spec.TargetRef)
-	before, _ := s.currentCount(ctx)
+	before := s.currentCount(ctx)
 	kind, err := targets.Discover(ctx, s.client, target.GroupKind())
 	if err == nil {
 		err = s.scale(ctx, kind, replicas)
@@ -163,13 +158,25 @@ func (s *session) setCount(ctx context.Context, streams cli.Streams, replicas in
 	}
 	fmt.Fprintf(streams.Out, "%s %s/%s is scaled to %d\n", target.Kind(), a.Namespace, target.Name(), replicas)
 	warnOfCount(streams, a, before, replicas)
-	if replicas == 0 {
-		return nil
+	s.warnOfLowering(ctx, streams, replicas)
+	return nil
+}
+
+// currentCount reads the workload's count. It falls back on the status, which may be stale, because a pause
+// does not require access to the workload.
+func (s *session) currentCount(ctx context.Context) int32 {
+	a := s.autoScaler
+	w, err := targets.Get(ctx, s.client, a.Namespace, workload.KeyOf(a.Spec.TargetRef))
+	if err != nil || !w.HasReplicas {
+		return ptr.Deref(a.Status.TargetReplicas, 0)
 	}
-	if warning := s.loweringWarning(ctx, kind, replicas); warning != "" {
+	return w.Replicas
+}
+
+func (s *session) warnOfLowering(ctx context.Context, streams cli.Streams, replicas int32) {
+	if warning := s.loweringWarning(ctx, replicas); warning != "" {
 		fmt.Fprintf(streams.Err, "warning: %s\n", warning)
 	}
-	return nil
 }
 
 // reportPause says when the pause ends.
@@ -241,7 +248,7 @@ func checkOwner(a *v1alpha1.AutoScaler) error {
 }
 
 func (o *pauseOptions) fields(now time.Time) (pauseFields, error) {
-	fields := pauseFields{Paused: new(true)}
+	fields := pauseFields{Paused: new(true), KeepsCount: new(true)}
 	switch {
 	case o.replicas < 0:
 		return fields, fmt.Errorf("--replicas %d: must be 0 or more", o.replicas)

@@ -75,7 +75,8 @@ type pauseFields struct {
 	Paused      *bool        `json:"paused"`
 	PausedUntil *metav1.Time `json:"pausedUntil"`
 	PauseReason *string      `json:"pauseReason"`
-	KeepsCount  *bool        `json:"pauseKeepsCount"`
+	// KeepsCount makes a pause hold under an operator before 0.8.0 too, as during an upgrade or after a rollback.
+	KeepsCount *bool `json:"pauseKeepsCount"`
 }
 
 // apply changes the spec.

@@ -9,6 +9,9 @@ spec:
   {{- if not $.Values.withoutWait }}
   claimPolicy: Wait
   {{- end }}
+  {{- if $.Values.paused }}
+  paused: true
+  {{- end }}
   {{- if $.Values.dryRun }}
   dryRun: true
   {{- end }}
@@ -16,9 +19,6 @@ spec:
   minReplicas: 0
   scaleToZero:
     cooldownSeconds: 0
-    {{- if $.Values.ignoreManifestZero }}
-    ignoreManifestZero: true
-    {{- end }}
   {{- else }}
   minReplicas: 1
   {{- end }}
