@@ -231,10 +231,10 @@ EOF`)
 	}, waitTimeout, waitInterval)
 	o.run("kubectl -n " + o.namespace + " delete scaleguards --all")
 	assert.Contains(t, o.plugin(o.admin, "audit").out, "no ScaleGuard lists the workload yet")
-	for _, command := range [][]string{{"audit", "--output=json"}, {"explain", service, "--output=json"}} {
+	for guard, command := range map[string][]string{"Open": {"audit", "--output=json"}, "Closed": {"explain", service, "--output=json"}} {
 		result := o.plugin(o.admin, command...)
 		assert.Zero(t, result.code)
-		assert.Regexp(t, `(?s)"guard": "Closed".*"scale": "Allowed",\s+"deploy": "Allowed"`, result.out)
+		assert.Regexp(t, `(?s)"guard": "`+guard+`".*"scale": "Allowed",\s+"deploy": "Allowed"`, result.out)
 	}
 	o.run("kubectl delete validatingadmissionpolicybinding no-guards")
 	eventually(o.cluster, true, func() bool { return strings.Contains(explain(o.admin), "kubectl scale is rejected") }, "the ScaleGuard is back")

@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -34,6 +35,8 @@ type manager struct {
 	utilizations sets.Set[string]
 	// controllers are the field managers that act for it.
 	controllers []string
+	// hpaName is the name of a ScaledObject's HPA.
+	hpaName string
 }
 
 func newManager(found *binding.ManagerError, obj client.Object) *manager {
@@ -45,9 +48,27 @@ func newManager(found *binding.ManagerError, obj client.Object) *manager {
 	case *unstructured.Unstructured:
 		if m.Kind == input.KindScaledObject {
 			m.failure, m.Paused = scaledObjectHealth(obj)
+			m.hpaName = hpaNameOf(obj)
 		}
 	}
 	return m
+}
+
+// hpaNameOf returns the name by which KEDA finds the HPA of a ScaledObject.
+func hpaNameOf(scaledObject *unstructured.Unstructured) string {
+	recorded, _, _ := unstructured.NestedString(scaledObject.Object, "status", "hpaName")
+	chosen, _, _ := unstructured.NestedString(scaledObject.Object, "spec", "advanced", "horizontalPodAutoscalerConfig", "name")
+	return cmp.Or(recorded, chosen, "keda-hpa-"+scaledObject.GetName())
+}
+
+// findCreator recognizes the HPA of a ScaledObject after a restore has dropped its owner reference. KEDA goes on using
+// that HPA, and may never add the reference again.
+func (m *manager) findCreator(others []*manager) {
+	for _, other := range others {
+		if m.Kind == binding.HPAKind && m.CreatedBy == "" && m.Name == other.hpaName {
+			m.CreatedBy = fmt.Sprintf("%s %q", other.Kind, other.Name)
+		}
+	}
 }
 
 // newHPAAge is how long a new HPA may lack one of its metrics.

@@ -49,7 +49,9 @@ func (c *collector) listManagersOf(ctx context.Context, kind schema.GroupVersion
 			id := targetID{conflict.Namespace, workload.Key(conflict.Target)}
 			c.addManager(obj, kind, id.key)
 			f := known[id]
-			f.managers = append(f.managers, newManager(conflict, obj))
+			m := newManager(conflict, obj)
+			m.findCreator(f.managers) // HPAs are listed last
+			f.managers = append(f.managers, m)
 			known[id] = f
 		}
 	}

@@ -10,7 +10,8 @@ import (
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/kube/guard"
 )
 
-// addProtection looks up what the API server enforces for a workload whose guard is closed.
+// addProtection looks up what the API server enforces for a workload whose binding asks for a closed guard. If that is
+// nothing, the guard is open.
 func (c *collector) addProtection(ctx context.Context, e *Entry, t *target) {
 	if e.Binding == nil || e.Binding.Guard != v1alpha1.GuardClosed {
 		return
@@ -18,11 +19,13 @@ func (c *collector) addProtection(ctx context.Context, e *Entry, t *target) {
 	c.readPolicies(ctx)
 	e.Binding.Protection = c.policies.For(t.namespace, t.resource)
 	if e.Binding.Protection.IsAbsent() {
+		e.Binding.Guard = v1alpha1.GuardOpen
 		e.Why = append(e.Why, "no admission policy enforces the guard")
 		return
 	}
 	c.readGuards(ctx)
 	if !c.guards.mayHold(t) {
+		e.Binding.Guard = v1alpha1.GuardOpen
 		e.Binding.Protection = guard.Absent()
 		e.Why = append(e.Why, "no ScaleGuard lists the workload yet, so others can change its count")
 	}

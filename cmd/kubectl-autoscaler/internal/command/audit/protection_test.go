@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -59,6 +60,12 @@ func TestProtectionForTenant(t *testing.T) {
 			c.writeProtection(&notes, []Entry{e})
 			assert.Equal(t, guard.Protection{Scale: tc.want, Deploy: tc.want}, e.Binding.Protection)
 			assert.Equal(t, tc.want == guard.Allowed, strings.Contains(strings.Join(e.Why, ""), "no ScaleGuard lists the workload yet"), e.Why)
+			for name, format := range formats {
+				var out strings.Builder
+				require.NoError(t, format(&out, report{entries: []Entry{e}}, noon, false))
+				assert.Equal(t, tc.want == guard.Allowed, strings.Contains(out.String(), "Open"), "-o %q: %s", name, &out)
+				assert.Equal(t, tc.want == guard.Unknown, strings.Contains(out.String(), "Closed"), "-o %q: %s", name, &out)
+			}
 			assert.Equal(t, tc.want == guard.Unknown, strings.Contains(notes.String(), "it is unknown"), notes.String())
 		})
 	}
