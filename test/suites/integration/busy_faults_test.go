@@ -152,10 +152,9 @@ func (c *busyCluster) testUndoneRollout(t *testing.T) {
 	w.await("the oldest ReplicaSet to be the newest revision", isNewest)
 }
 
-func (c *busyCluster) testPausedRollout(t *testing.T) {
-	w := c.start(t, workload.Deployment, 3)
-	w.busy = w.names()[:1]
-	w.setCost(w.pods()[w.busy[0]], "-5") // Without marks it would go first.
+// pauseRollout adds a Ready pod of a new revision to three old ones.
+func (w *workers) pauseRollout() {
+	w.Helper()
 	w.patch(w.workload().Object, newVersion)
 	w.await("the surge pod", func() bool { return len(w.pods()) == 4 })
 	w.patch(w.workload().Object, `{"spec": {"paused": true}}`)
@@ -167,6 +166,13 @@ func (c *busyCluster) testPausedRollout(t *testing.T) {
 		w.setReady(pod, corev1.ConditionTrue)
 	}
 	w.awaitReady(4)
+}
+
+func (c *busyCluster) testPausedRollout(t *testing.T) {
+	w := c.start(t, workload.Deployment, 3)
+	w.busy = w.names()[:1]
+	w.setCost(w.pods()[w.busy[0]], "-5") // Without marks it would go first.
+	w.pauseRollout()
 	w.needed = 2
 	assert.Contains(t, w.waiting(), "during a rollout")
 	assert.EqualValues(t, 3, w.replicas())

@@ -39,6 +39,7 @@ import (
 	"example.com/platform/autoscale-operator/test/env"
 	"example.com/platform/autoscale-operator/test/env/builders"
 	"example.com/platform/autoscale-operator/test/env/chart"
+	"example.com/platform/autoscale-operator/test/env/fixture"
 	"example.com/platform/autoscale-operator/test/env/install"
 	"example.com/platform/autoscale-operator/test/env/kinds"
 	"example.com/platform/autoscale-operator/test/env/list"
@@ -89,6 +90,10 @@ func TestBusyPods(t *testing.T) {
 		"a reset of the wait survives a restart":        c.testResetWait,
 		"the loss of a busy pod holds the count":        c.testHoldAfterLoss,
 		"either of two metrics makes a pod busy":        c.testTwoMetrics,
+		"a job is spared after an empty response":       c.testUnseenJob((*fixture.Answer).Empty),
+		"a job is spared after a failed query":          c.testUnseenJob(failWithError),
+		"without marks, the deadline spares jobs":       c.testWithoutMarks,
+		"without marks, a rollout has no deadline":      c.testRolloutWithoutMarks,
 	}
 	seeds := uint64(1)
 	afterKill := []string{theLoadStays}
@@ -214,12 +219,16 @@ func (c *busyCluster) testMissingRight(t *testing.T) {
 	w.restart()
 	w.awaitReady(3)
 	w.needed, w.busy = 1, w.names()[:1]
-	assert.Contains(t, w.waiting(), `cannot patch resource "pods"`)
+	assert.Contains(t, w.waitingForMarks(), `cannot patch resource "pods"`)
 	assert.Len(t, w.events.take("MarkingFailed"), 1)
-	assert.EqualValues(t, 3, w.replicas())
 
 	w.clock.skip(defaultBusyWait)
-	w.until("the end of the wait", func() bool { return w.replicas() == 1 })
+	patches := w.patches.Load()
+	w.until("the next attempt", func() bool { return w.patches.Load() > patches })
+	w.waitingForMarks()
+	require.EqualValues(t, 3, w.replicas())
+	w.busy = nil
+	w.shrinkTo(1)
 }
 
 func (c *busyCluster) testHangingWebhook(t *testing.T) {
@@ -262,7 +271,7 @@ func (c *busyCluster) testHangingWebhook(t *testing.T) {
 	w.runPods()
 
 	w.needed = 1
-	assert.Contains(t, w.waiting(), "check the admission webhooks on pods")
+	assert.Contains(t, w.waitingForMarks(), "check the admission webhooks on pods")
 	assert.EqualValues(t, 4, w.replicas())
 	hangs.Store(false)
 	w.clock.skip(time.Minute)
@@ -292,7 +301,7 @@ func (c *busyCluster) testOverwrittenAlways(t *testing.T) {
 	w := c.start(t, workload.Deployment, 2)
 	w.needed, w.busy = 1, w.names()[:1]
 	w.betweenPolls = func() { w.overwriteMarks() }
-	assert.Contains(t, w.waiting(), "the marks do not last")
+	assert.Contains(t, w.waitingForMarks(), "the marks do not last")
 	w.until("the marks to go", func() bool { return len(w.marked()) == 0 })
 	require.Len(t, w.names(), 2)
 	assert.Equal(t, "7", w.pods()[w.names()[1]].Annotations[corev1.PodDeletionCost], "the other tool's cost stays")
