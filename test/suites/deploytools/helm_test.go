@@ -82,6 +82,8 @@ func TestUpgrades(t *testing.T) {
 		"the post-renderer adopts a chart without changing it":             postRender,
 		"the post-renderer replaces a ScaledObject":                        postRenderScaledObject,
 		"the post-renderer's idle workload goes back to an HPA":            postRenderIdleToHPA,
+		"the post-renderer's AutoScaler is no hook":                        postRenderHook,
+		"an upgrade adopts an AutoScaler that was a hook":                  postRenderFormerHook,
 	} {
 		t.Run(name, func(t *testing.T) { scenario(&release{T: t, Env: e, namespace: e.Namespace(t)}) })
 	}

@@ -3,6 +3,7 @@
 package deploytools
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -16,6 +17,8 @@ import (
 	policyv1 "k8s.io/api/policy/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/test/env"
@@ -89,6 +92,76 @@ func postRender(r *release) {
 	assert.True(r, hasHPA())
 	assert.False(r, r.exists(&v1alpha1.AutoScaler{}, "web"))
 	assert.EqualValues(r, 6, r.replicas())
+}
+
+// pauseAt pauses the AutoScaler at a count, and returns a check that it still is the same object with that pause.
+func (r *release) pauseAt(replicas int32) (requireStillPaused func()) {
+	r.Helper()
+	var paused v1alpha1.AutoScaler
+	require.True(r, r.exists(&paused, "web"))
+	pause := client.RawPatch(types.MergePatchType, []byte(`{"spec": {"paused": true}}`))
+	require.NoError(r, r.Client.Patch(r.Context(), &paused, pause, client.FieldOwner("autoscaler-cli")))
+	scale := client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"spec": {"replicas": %d}}`, replicas))
+	require.Eventually(r, func() bool {
+		return r.Client.SubResource("scale").Patch(r.Context(), r.deployment(), scale) == nil && r.replicas() == replicas
+	}, waitTimeout, 50*time.Millisecond, "the pause admits a count")
+	return func() {
+		r.Helper()
+		var a v1alpha1.AutoScaler
+		require.True(r, r.exists(&a, "web"))
+		require.Equal(r, paused.UID, a.UID, "the AutoScaler was recreated")
+		assert.NotContains(r, a.Annotations, "helm.sh/hook")
+		assert.True(r, a.Spec.Paused)
+		assert.Equal(r, replicas, r.replicas())
+	}
+}
+
+// postRenderHook replaces an HPA that is a hook.
+func postRenderHook(r *release) {
+	follow := readChartsPage(r)
+	hpa := &autoscalingv2.HorizontalPodAutoscaler{}
+	follow(plain, "--install", "--set=autoscaling.hook=true")
+	r.scaleAsHPA()
+	follow(takeOver)
+	require.True(r, r.exists(hpa, "web"))
+	if tool != binaries.Helm4 {
+		assert.False(r, r.exists(&v1alpha1.AutoScaler{}, "web"), "Helm 3 passes no hook to a post-renderer")
+		return
+	}
+	require.NoError(r, r.Client.Delete(r.Context(), hpa))
+	r.awaitHeldBy("web", v1alpha1.GuardClosed)
+
+	requireStillPaused := r.pauseAt(12)
+	follow(takeOver)
+	requireStillPaused()
+
+	follow(plain)
+	assert.True(r, r.exists(hpa, "web"))
+	assert.False(r, r.exists(&v1alpha1.AutoScaler{}, "web"))
+	assert.EqualValues(r, 12, r.replicas())
+}
+
+// postRenderFormerHook follows the upgrade step for a release whose AutoScaler an earlier plugin made a hook.
+func postRenderFormerHook(r *release) {
+	if tool != binaries.Helm4 {
+		r.Skip("Helm 3 passes no hook to a post-renderer")
+	}
+	follow := readChartsPage(r)
+	patch := filepath.Join(r.TempDir(), "hook.yaml")
+	require.NoError(r, os.WriteFile(patch, []byte(`apiVersion: autoscale.example.com/v1alpha1
+kind: AutoScaler
+metadata:
+  annotations: {helm.sh/hook: "post-install,post-upgrade"}
+`), 0o600))
+	follow(takeOver, "--install", "--set=autoscaling.hook=true", "--post-renderer-args", "--patch="+patch)
+	r.awaitHeldBy("web", v1alpha1.GuardClosed)
+	requireStillPaused := r.pauseAt(12)
+
+	assert.Contains(r, follow(takeOver, "|| true"), "invalid ownership metadata")
+	follow(takeOver, "--take-ownership")
+	requireStillPaused()
+	follow(takeOver)
+	requireStillPaused()
 }
 
 func installScaledObjects(t *testing.T, e *env.Env) {
