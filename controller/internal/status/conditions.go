@@ -91,7 +91,7 @@ func (o *Outcome) ready(target, bound, metrics, able *metav1.Condition) metav1.C
 		return *bound
 	case o.Stopped():
 		return condition.True(able.Reason, able.Message)
-	case o.cannotCreatePods():
+	case o.cannotCreatePods() && !apierror.IsRejected(o.Write.Err): // a rejected write is the graver fault
 		return *target
 	case o.Trace == nil:
 		return awaitingSamples

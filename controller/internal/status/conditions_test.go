@@ -129,6 +129,10 @@ func TestConditions(t *testing.T) {
 		"a quota stops the pods": {func(o *Outcome) {
 			o.Target.Failure, o.Effect = "exceeded quota: pods", condition.False(v1alpha1.ReasonPodsPending, "no room")
 		}, "False/ReplicaFailure | True/ClaimHeld | False/ReplicaFailure | True/SamplesValid | True/ScaleReady"},
+		"a quota does not hide a denied write": {func(o *Outcome) {
+			o.Target.Failure, o.Effect = "exceeded quota: pods", condition.False(v1alpha1.ReasonPodsPending, "no room")
+			o.Write.Err = apierrors.NewForbidden(deployments, "web", errors.New("no"))
+		}, "False/Forbidden | True/ClaimHeld | False/ReplicaFailure | True/SamplesValid | False/Forbidden"},
 		"before the first samples": {func(o *Outcome) {
 			o.Metrics.Samples, o.Trace, o.Metrics.Awaiting = nil, nil, true
 		}, "Unknown/AwaitingSamples | True/ClaimHeld | True/TargetFound | Unknown/AwaitingSamples | Unknown/AwaitingSamples"},
