@@ -141,6 +141,7 @@ func (s *Source) readFolder(set *Set, folder string) {
 			set.addError(Position{File: path}, reason(err))
 		case path == root:
 		case entry.IsDir() && s.skipsFolder(folder, path):
+			found = found || s.excludes(folder, path) // as an excluded file does
 			return fs.SkipDir
 		case entry.IsDir():
 		case !s.isCandidate(path):
