@@ -57,7 +57,7 @@ func (v *MetricProfileValidator) ValidateUpdate(ctx context.Context, old, p *v1a
 	for path, changed := range map[string]bool{
 		"spec.query":            old.Spec.Query != p.Spec.Query,
 		"spec.arrivalRateQuery": old.Spec.ArrivalRateQuery != p.Spec.ArrivalRateQuery,
-		"spec.perPod.query":     !apiequality.Semantic.DeepEqual(old.Spec.PerPod, p.Spec.PerPod),
+		"spec.perPod.query":     perPodQuery(old) != perPodQuery(p),
 		"spec.freshness.query":  freshnessQuery(old) != freshnessQuery(p),
 	} {
 		known = slices.DeleteFunc(known, func(err *field.Error) bool { return changed && err.Field == path })
@@ -66,6 +66,13 @@ func (v *MetricProfileValidator) ValidateUpdate(ctx context.Context, old, p *v1a
 		return nil, invalidError("MetricProfile", p.Name, errs)
 	}
 	return append(v.usersLost(ctx, old, p), v.warnings(p)...), nil
+}
+
+func perPodQuery(p *v1alpha1.MetricProfile) string {
+	if p.Spec.PerPod == nil {
+		return ""
+	}
+	return p.Spec.PerPod.Query
 }
 
 func freshnessQuery(p *v1alpha1.MetricProfile) string {
@@ -83,6 +90,9 @@ func (v *MetricProfileValidator) ValidateDelete(context.Context, *v1alpha1.Metri
 
 func (v *MetricProfileValidator) validate(p *v1alpha1.MetricProfile) field.ErrorList {
 	errs := spec.ValidateMetricProfile(p)
+	if !spec.AcceptsUnscopedQueries(p) {
+		errs = append(errs, spec.UnscopedQueries(p)...)
+	}
 	if len(v.Namespaces) == 0 && p.DecodeError == "" && !slices.Contains(v.Endpoints, p.Spec.Endpoint) {
 		errs = append(errs, field.NotSupported(field.NewPath("spec", "endpoint"), p.Spec.Endpoint, v.Endpoints))
 	}

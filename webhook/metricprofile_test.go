@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/scaling/spec"
 	"example.com/platform/autoscale-operator/test/env/builders"
 )
 
@@ -31,6 +32,49 @@ func TestAllErrorsOfAMetricProfileComeAtOnce(t *testing.T) {
 		"selector b lacks namespace=$namespace",
 	} {
 		assert.ErrorContains(t, err, want)
+	}
+}
+
+func TestUnscopedQueries(t *testing.T) {
+	const (
+		unscoped = "sum by (pod) (a{app=$target})"
+		refusal  = "selector a{app=$target} also reads the workloads of that name in other namespaces"
+	)
+	v := &MetricProfileValidator{Endpoints: []string{"main"}}
+	for path, set := range map[string]func(s *v1alpha1.MetricProfileSpec, query string){
+		"spec.query":            func(s *v1alpha1.MetricProfileSpec, query string) { s.Query = query },
+		"spec.arrivalRateQuery": func(s *v1alpha1.MetricProfileSpec, query string) { s.ArrivalRateQuery = query },
+		"spec.freshness.query":  func(s *v1alpha1.MetricProfileSpec, query string) { s.Freshness = &v1alpha1.Freshness{Query: query} },
+		"spec.perPod.query":     func(s *v1alpha1.MetricProfileSpec, query string) { s.PerPod = &v1alpha1.PerPodQuery{Query: query} },
+	} {
+		with := func(query string) *v1alpha1.MetricProfile {
+			p := builders.MakeMetricProfile("rps").Obj()
+			set(&p.Spec, query)
+			return p
+		}
+		t.Run("are rejected in a new "+path, func(t *testing.T) {
+			_, err := v.ValidateCreate(t.Context(), with(unscoped))
+			assert.ErrorContains(t, err, path+": Forbidden: "+refusal)
+		})
+		t.Run("are rejected in a changed "+path, func(t *testing.T) {
+			_, err := v.ValidateUpdate(t.Context(), with(unscoped), with("2 * "+unscoped))
+			assert.ErrorContains(t, err, refusal)
+		})
+		t.Run("may stay in a stored "+path, func(t *testing.T) {
+			edited := with(unscoped)
+			edited.Spec.TimeoutSeconds++
+			_, err := v.ValidateUpdate(t.Context(), with(unscoped), edited)
+			require.NoError(t, err)
+			assert.Empty(t, spec.ValidateMetricProfile(edited), "the controller goes on using it")
+		})
+		t.Run("can be accepted with a reason in "+path, func(t *testing.T) {
+			p := with(unscoped)
+			for reason, isAdmitted := range map[string]bool{"The broker has no namespaces.": true, " ": false} {
+				p.Annotations = map[string]string{"accept.autoscale.example.com/unscoped-query": reason}
+				_, err := v.ValidateCreate(t.Context(), p)
+				assert.Equal(t, isAdmitted, err == nil, err)
+			}
+		})
 	}
 }
 

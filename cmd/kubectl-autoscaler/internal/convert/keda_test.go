@@ -89,6 +89,15 @@ func TestPrometheusTrigger(t *testing.T) {
 		assert.NotContains(t, advice, "secret")
 		assert.NotContains(t, convert.RedactAddress("user:secret@prometheus:9090"), "secret")
 	})
+	t.Run("keeps the workload's name where $target would not be confined to a namespace", func(t *testing.T) {
+		for query, want := range map[string]string{
+			`a{app="web"}`: `a{app="web"}`,
+			`a{namespace="production", app="web"} / b{app="web"}`: `a{namespace=$namespace, app="web"} / b{app="web"}`,
+			`a{namespace="ingress", app="web"}`:                   `a{namespace="ingress", app=$target}`,
+		} {
+			assert.Equal(t, want, convert.WithPlaceholders(query, "production", "web"))
+		}
+	})
 	t.Run("puts placeholders only where they render to the same query", func(t *testing.T) {
 		for _, query := range []string{`a{app!="web", app=~"web", b="web-2"}`, "a{b=`app=\"web\"`}", `a # app="web"`, `a{namespace="web"}`} {
 			assert.Equal(t, query, convert.WithPlaceholders(query, "production", "web"))

@@ -221,7 +221,7 @@ func TestNeighbors(t *testing.T) {
 
 	t.Run("renames the workload in a query as Flagger does", func(t *testing.T) {
 		_, profiles, _ := drafted(t, scaledObject+canary("production", ""))
-		assert.Equal(t, `sum(rate(requests{pod=~"web-primary-.*", service=$target}[1m]))`, profiles[0].Spec.Query)
+		assert.Equal(t, `sum(rate(requests{pod=~"web-primary-.*", service="web-primary"}[1m]))`, profiles[0].Spec.Query)
 	})
 	t.Run("takes the Canary's own query", func(t *testing.T) {
 		_, profiles, _ := drafted(t, scaledObject+canary("production", "primaryScalerQueries: {rps: 'rate(other[1m])'}"))

@@ -9,6 +9,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"example.com/platform/autoscale-operator/scaling/prometheus"
 )
 
 // prometheusQuery translates a trigger of type prometheus.
@@ -110,8 +112,17 @@ const promQLString = `"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|` + "`[^`]*`"
 var equalityMatcher = regexp.MustCompile(`(([a-zA-Z_]\w*)\s*=\s*)(` + promQLString + `)|` + promQLString + `|#.*`)
 
 // withPlaceholders replaces the values of matchers that name the namespace or the workload with $namespace
-// and $target. The rendered query stays the same.
+// and $target. The rendered query stays the same. The workload's name stays if a selector with it has no namespace,
+// because admission rejects $target there.
 func withPlaceholders(query, namespace, target string) string {
+	template := replaceNames(query, namespace, target)
+	if _, isUnscoped := prometheus.UnscopedSelector(template, nil); isUnscoped {
+		return replaceNames(query, namespace, "")
+	}
+	return template
+}
+
+func replaceNames(query, namespace, target string) string {
 	return equalityMatcher.ReplaceAllStringFunc(query, func(match string) string {
 		groups := equalityMatcher.FindStringSubmatch(match)
 		prefix, label, quoted := groups[1], groups[2], groups[3]

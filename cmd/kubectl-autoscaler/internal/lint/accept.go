@@ -11,9 +11,6 @@ import (
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/manifest"
 )
 
-// acceptPrefix and the name of a check form the annotation that accepts a finding. Its value is the reason.
-const acceptPrefix = "accept.autoscale.example.com/"
-
 // Acceptance returns the reason with which either of the finding's objects accepts it, or "".
 func (f *Finding) Acceptance() string {
 	return cmp.Or(acceptance(f.Document, f.Check), acceptance(f.Related, f.Check))
@@ -29,21 +26,21 @@ func (l *Linter) CountAcceptance(live *v1alpha1.AutoScaler, d *manifest.Document
 			return reason
 		}
 	}
-	return strings.TrimSpace(live.Annotations[acceptPrefix+string(SetsReplicas)])
+	return strings.TrimSpace(live.Annotations[v1alpha1.AcceptAnnotationPrefix+string(SetsReplicas)])
 }
 
 func acceptance(d *manifest.Document, check Check) string {
 	if d == nil {
 		return ""
 	}
-	return strings.TrimSpace(textAt(d, "metadata", "annotations", acceptPrefix+string(check)))
+	return strings.TrimSpace(textAt(d, "metadata", "annotations", v1alpha1.AcceptAnnotationPrefix+string(check)))
 }
 
 // CheckAnnotations returns a finding without a check for each annotation that fails to accept anything.
 func CheckAnnotations(d *manifest.Document) []Finding {
 	var findings []Finding
 	for _, key := range slices.Sorted(maps.Keys(fieldsAt[map[string]scalar](d, "metadata", "annotations"))) {
-		name, isOurs := strings.CutPrefix(key, acceptPrefix)
+		name, isOurs := strings.CutPrefix(key, v1alpha1.AcceptAnnotationPrefix)
 		f := Finding{Document: d, Field: "metadata.annotations[" + key + "]"}
 		switch {
 		case isOurs && !slices.Contains(Checks, Check(name)):

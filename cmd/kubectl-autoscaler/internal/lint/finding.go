@@ -26,10 +26,12 @@ const (
 	VPAConflict Check = "vpa-conflict"
 	// BlocksDrains: a PodDisruptionBudget allows no eviction at the autoscaler's minimum.
 	BlocksDrains Check = "blocks-drains"
+	// UnscopedQuery: a MetricProfile selects by the workload's name in all namespaces. Admission makes this check.
+	UnscopedQuery Check = "unscoped-query"
 )
 
 // Checks lists all checks.
-var Checks = []Check{SetsReplicas, TwoOwners, WrongTarget, MissingTarget, MissingRequest, VPAConflict, BlocksDrains}
+var Checks = []Check{SetsReplicas, TwoOwners, WrongTarget, MissingTarget, MissingRequest, VPAConflict, BlocksDrains, UnscopedQuery}
 
 // Finding is one fault of one autoscaler.
 type Finding struct {

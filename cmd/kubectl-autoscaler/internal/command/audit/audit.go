@@ -46,6 +46,7 @@ they are the checks of validate. What could not be checked is named after the su
   missing-request  a target is a percentage of a request that a container lacks
   vpa-conflict     a VerticalPodAutoscaler changes that request
   blocks-drains    a PodDisruptionBudget allows no eviction at the minimum
+  unscoped-query   a MetricProfile also reads workloads of the same name in other namespaces
 
 The exit status is 2 if the audit is incomplete, 1 if --fail-on matches, and otherwise 0.
 

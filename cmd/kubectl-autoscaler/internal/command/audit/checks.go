@@ -101,7 +101,7 @@ func (c *collector) listNeighbors(ctx context.Context) (skipped []lint.Check) {
 	return skipped
 }
 
-// listProfiles reads the MetricProfiles, which say whether a metric is relative to a request.
+// listProfiles reads the MetricProfiles, which say whether a metric is relative to a request, and which series it reads.
 func (c *collector) listProfiles(ctx context.Context, known map[targetID]facts) {
 	usesProfile := func(a *v1alpha1.AutoScaler) bool {
 		return slices.ContainsFunc(a.Spec.Metrics, func(m v1alpha1.MetricSpec) bool { return m.MetricProfileRef != "" })
@@ -115,10 +115,11 @@ func (c *collector) listProfiles(ctx context.Context, known map[targetID]facts) 
 	}
 	var profiles v1alpha1.MetricProfileList
 	err := c.client.List(ctx, &profiles)
-	c.noteFailure(listError("MetricProfiles", err), string(lint.MissingRequest), string(lint.VPAConflict))
+	c.noteFailure(listError("MetricProfiles", err), string(lint.MissingRequest), string(lint.VPAConflict), string(lint.UnscopedQuery))
 	if reason := whyUnread("MetricProfiles", err); reason != "" {
-		c.coverage.addGap(fmt.Sprintf("%s and %s for metrics with a profile, because %s", lint.MissingRequest, lint.VPAConflict, reason))
+		c.coverage.addGap(fmt.Sprintf("%s, %s and %s for metrics with a profile, because %s", lint.UnscopedQuery, lint.MissingRequest, lint.VPAConflict, reason))
 	}
+	c.unscoped = unscopedProfiles(profiles.Items)
 	c.live.Profiles = map[string]*v1alpha1.MetricProfile{}
 	for i := range profiles.Items {
 		c.live.Profiles[profiles.Items[i].Name] = &profiles.Items[i]

@@ -43,6 +43,7 @@ type collector struct {
 	selector  labels.Selector
 	// live has the objects for the checks.
 	live     lint.Cluster
+	unscoped map[string]unscopedProfile
 	kept     keptCounts
 	guards   guardEntries
 	coverage Coverage
@@ -111,6 +112,7 @@ func (c *collector) entries(ctx context.Context, known map[targetID]facts, opera
 		if e.State == Unowned && mayLackOwners {
 			e.State = Unknown
 		}
+		e.addUnscopedQueries(f.autoscalers, c.unscoped)
 		c.addProtection(ctx, &e, f.target)
 		entries = append(entries, e)
 	}

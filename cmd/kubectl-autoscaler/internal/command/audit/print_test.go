@@ -126,7 +126,7 @@ func TestCompletionOffersTheStatesThatAreNotGivenYet(t *testing.T) {
 	assert.Equal(t, []string{
 		"contested,unowned", "contested,unknown", "contested,pending", "contested,managed", "contested,held",
 		"contested,failing", "contested,sets-replicas", "contested,two-owners", "contested,wrong-target", "contested,missing-target",
-		"contested,missing-request", "contested,vpa-conflict", "contested,blocks-drains",
+		"contested,missing-request", "contested,vpa-conflict", "contested,blocks-drains", "contested,unscoped-query",
 	}, completions)
 }
 

@@ -38,6 +38,7 @@ Autoscalers of all three kinds also get these checks, which fail with --checks-a
   missing-request   a Utilization target has no request to refer to
   vpa-conflict      a VerticalPodAutoscaler changes that request
   blocks-drains     a PodDisruptionBudget allows no eviction at the minimum
+  unscoped-query    a MetricProfile also reads workloads of the same name in other namespaces
 
 To accept a finding, annotate its object with accept.autoscale.example.com/CHECK: REASON.
 
