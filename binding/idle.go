@@ -59,7 +59,7 @@ func ZeroOf(b *v1alpha1.ScaleBinding, now time.Time) Zero {
 	}
 	z := storedZero(&b.Spec)
 	if z.Idle && b.Closed() {
-		z.WakeReplicas = max(z.WakeReplicas, 1) // older versions stored no count
+		z.WakeReplicas = max(z.WakeReplicas, 1) // a stored binding may have no count
 	}
 	if now.Sub(z.WokenAt) > staleZeroWindow {
 		z.WokenAt = time.Time{}

@@ -15,7 +15,7 @@ const (
 )
 
 // SuppressedUpdate returns the count that the last deploy asked for in vain, and when. The time is zero if the
-// guard of an older release has recorded the count.
+// workload has only the count.
 func (w *Workload) SuppressedUpdate() (replicas int32, at time.Time, found bool) {
 	annotations := w.GetAnnotations()
 	count, err := strconv.ParseInt(annotations[suppressedReplicas], 10, 32)

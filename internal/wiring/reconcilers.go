@@ -74,8 +74,6 @@ func (c *Core) AddReconcilers(o ReconcilerOptions) error {
 		(&controller.GuardReconciler{
 			Client: c.mgr.GetClient(), Clock: clock.RealClock{}, KeepHPACounts: o.KeepHPACounts, Kinds: c.kinds, Managers: c.Managers,
 		}).SetupWithManager(c.mgr),
-		(&controller.RetentionReconciler{
-			Client: c.mgr.GetClient(), Kinds: c.kinds, Workloads: c.Workloads, Arbiter: c.Arbiter, Clock: clock.RealClock{}, AutoScalers: autoscalers,
-		}).SetupWithManager(c.mgr),
+		autoscalers.Retention().SetupWithManager(c.mgr),
 	)
 }

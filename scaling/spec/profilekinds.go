@@ -11,8 +11,8 @@ import (
 )
 
 const (
-	// kindPlaceholder stands for the workload's kind, but only in a profile with targetKinds. A profile
-	// that is older than that field may have a parameter of this name.
+	// kindPlaceholder stands for the workload's kind, but only in a profile with targetKinds. Any other
+	// profile may have a parameter of this name.
 	kindPlaceholder = "target_kind"
 
 	defaultKind v1alpha1.KindName = "Deployment"
@@ -45,7 +45,7 @@ func selectsByName(s *v1alpha1.MetricProfileSpec) bool {
 }
 
 // ownParameters are the parameters whose values an AutoScaler supplies. They exclude the declaration
-// of target_kind, which profiles that were stored up to 0.7.1 can have.
+// of target_kind, which the chart's stored profiles can have.
 func ownParameters(s *v1alpha1.MetricProfileSpec) []v1alpha1.ProfileParameter {
 	if !setsKind(s) {
 		return s.Parameters

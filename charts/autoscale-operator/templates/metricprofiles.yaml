@@ -15,7 +15,7 @@ it, and a rollback finds it. */ -}}
 {{- $checksum := dig "metadata" "annotations" "autoscale.example.com/chart-checksum" "" $stored }}
 ---
 {{ include "autoscale-operator.metricProfile" (dict "root" $ "name" $name "spec" $stored.spec "checksum" $checksum) }}
-{{- if and (eq $checksum $wanted.checksum) $stored.spec.perPod }}
+{{- if eq $checksum $wanted.checksum }}
 {{- $hooks = "post-rollback" }}
 {{- end }}
 {{- else if and $.Release.IsUpgrade (not $served) }}

@@ -164,16 +164,14 @@ func TestFC46_MetricProfileHooks(t *testing.T) {
 		assert.Equal(t, "post-rollback", hook.Annotations[hookAnnotation])
 	})
 
-	pruned := current.DeepCopy()
-	pruned.Spec.PerPod = nil
-	older := pruned.DeepCopy()
+	older := current.DeepCopy()
+	older.Spec.PerPod = nil
 	delete(older.Annotations, "autoscale.example.com/chart-checksum")
 	for name, tc := range map[string]struct {
 		stored   *v1alpha1.MetricProfile
 		settings string
 	}{
 		"replace a profile of an older chart":      {older, withProfiles},
-		"replace a profile that has lost perPod":   {pruned, withProfiles},
 		"replace a profile whose endpoint changes": {current, withLongTerm},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -124,8 +124,14 @@ func TestChartValues(t *testing.T) {
 
 	suite := release.Latest.Path(t, "test", "suites", "chart")
 	files := glob(t, filepath.Join(suite, "testdata", "values", "*.yaml"))
-	files = slices.DeleteFunc(files, func(file string) bool { return slices.Contains(readExceptions(t, "values.txt"), filepath.Base(file)) })
 	for _, file := range append(files, filepath.Join(release.Latest.Chart(t), "values.yaml")) {
+		if slices.Contains(readExceptions(t, "values.txt"), filepath.Base(file)) {
+			t.Run(filepath.Base(file)+" is refused, and not ignored", func(t *testing.T) {
+				_, err := chart.Render(chart.Release{Chart: currentChart, APIVersions: optionalAPIs}, readDocument(t, file))
+				assert.ErrorContains(t, err, "not allowed")
+			})
+			continue
+		}
 		for name, dir := range map[string]string{
 			"works with this chart":                      currentChart,
 			"works with --reuse-values":                  reusing,

@@ -12,7 +12,6 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/controller"
 	"example.com/platform/autoscale-operator/test/env/builders"
 )
 
@@ -32,7 +31,8 @@ func guardedWorker(t *testing.T) *harness {
 // finishDeploy lets the operator look at the free binding, when it asks to.
 func (h *harness) finishDeploy() {
 	h.Helper()
-	r := controller.RetentionReconciler{Client: admin, Arbiter: h.reconciler.Arbiter, Clock: h.clock, AutoScalers: h.reconciler}
+	r := h.reconciler.Retention()
+	r.Client = admin
 	request := ctrl.Request{NamespacedName: h.key("web")}
 	result, err := r.Reconcile(h.Context(), request)
 	require.NoError(h, err)

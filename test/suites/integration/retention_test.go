@@ -12,13 +12,16 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/controller"
 )
+
+// retentionPeriod is the day for which the manual says that a free binding is kept.
+const retentionPeriod = 24 * time.Hour
 
 // reconcileRetention reconciles the binding "web" and returns the requeue delay.
 func (h *harness) reconcileRetention() time.Duration {
 	h.Helper()
-	r := controller.RetentionReconciler{Client: h.reconciler.Client, Arbiter: h.reconciler.Arbiter, Clock: h.clock}
+	r := h.reconciler.Retention()
+	r.FinishDeploy = nil // so that the wait is only that for the deletion
 	result, err := r.Reconcile(h.Context(), ctrl.Request{NamespacedName: h.key("web")})
 	require.NoError(h, err)
 	return result.RequeueAfter
@@ -32,10 +35,10 @@ func TestAFreeBindingIsDeletedADayAfterItsReleaseWhereThereIsNoDeployment(t *tes
 	h.deleteDeployment()
 	h.advance(time.Hour)
 	wait := h.reconcileRetention()
-	assert.InDelta(t, (controller.Retention - time.Hour).Seconds(), wait.Seconds(), 1)
-	h.advance(-10 * controller.Retention)
-	assert.Equal(t, controller.Retention, h.reconcileRetention(), "the delay is capped for a release dated in the future")
-	h.advance(10*controller.Retention + wait - 2*time.Second)
+	assert.InDelta(t, (retentionPeriod - time.Hour).Seconds(), wait.Seconds(), 1)
+	h.advance(-10 * retentionPeriod)
+	assert.Equal(t, retentionPeriod, h.reconcileRetention(), "the delay is capped for a release dated in the future")
+	h.advance(10*retentionPeriod + wait - 2*time.Second)
 	assert.Positive(t, h.reconcileRetention())
 	require.Len(t, h.bindings(), 1)
 
@@ -58,7 +61,7 @@ func TestABindingThatChangesWhileItIsBeingDeletedStays(t *testing.T) {
 			h := bound(t)
 			h.remove("web")
 			h.deleteDeployment()
-			h.advance(controller.Retention)
+			h.advance(retentionPeriod)
 			h.before = func(name string) error {
 				if name == "get deployments" { // between the reads and the deletion
 					h.before = nil

@@ -270,9 +270,7 @@ func TestAStopSurvives(t *testing.T) {
 		h.setPaused(true)
 		h.remove("web")
 		h.scaleByHand(2)
-		retention := controller.RetentionReconciler{Client: admin, Arbiter: h.reconciler.Arbiter, Clock: h.clock}
-		_, err := retention.Reconcile(t.Context(), ctrl.Request{NamespacedName: h.key("web")})
-		require.NoError(t, err)
+		h.reconcileRetention()
 		h.scaleByHand(0)
 		h.create(h.queueWorker("web", false).Obj())
 		h.requireStaysStopped()

@@ -18,7 +18,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/controller"
 	"example.com/platform/autoscale-operator/test/env/builders"
 )
 
@@ -91,7 +90,7 @@ func TestTheEndOfADeploymentWakesTheRetentionOfItsBinding(t *testing.T) {
 		Spec:       v1alpha1.ScaleBindingSpec{TargetRef: v1alpha1.TargetReference{Name: "web"}, Epoch: 1},
 	}
 	c.create(d, b)
-	released := metav1.NewTime(time.Now().Add(-2 * controller.Retention).Truncate(time.Second))
+	released := metav1.NewTime(time.Now().Add(-48 * time.Hour).Truncate(time.Second))
 	require.EventuallyWithT(t, func(ct *assert.CollectT) { // the operator may record the release first
 		require.NoError(ct, c.get(b, "web"))
 		b.Status = v1alpha1.ScaleBindingStatus{Phase: v1alpha1.PhaseFree, Epoch: 1, Transitions: []v1alpha1.BindingTransition{
