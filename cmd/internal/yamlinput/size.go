@@ -5,7 +5,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
-	"io"
+	"regexp"
 
 	"go.yaml.in/yaml/v3"
 )
@@ -44,18 +44,12 @@ func (t *Total) Add(text []byte) error {
 	if json.Valid(text) {
 		return t.add(sizeOfJSON(text))
 	}
-	unread := bytes.NewReader(text)
-	in := &io.LimitedReader{R: unread}
-	for decoder := yaml.NewDecoder(in); ; {
-		in.N = MaxBytes
-		var document yaml.Node
-		hasEnded := decoder.Decode(&document) != nil
-		switch {
-		case in.N == 0 && unread.Len() > 0:
-			return ErrTooLarge
-		case hasEnded:
-			return nil
-		}
+	if hasLargeDocument(text) {
+		return ErrTooLarge
+	}
+	decoder := yaml.NewDecoder(bytes.NewReader(text))
+	var document yaml.Node
+	for decoder.Decode(&document) == nil {
 		measured, err := sizeOfNode(&document)
 		if err == nil {
 			err = t.add(measured)
@@ -64,6 +58,22 @@ func (t *Total) Add(text []byte) error {
 			return err
 		}
 	}
+	return nil
+}
+
+// separator ends a document wherever it stands, even within a scalar.
+var separator = regexp.MustCompile(`\n---\s`)
+
+// hasLargeDocument needs no parser, whose nodes take up to a hundred times the memory of the text.
+func hasLargeDocument(text []byte) bool {
+	for len(text) > MaxBytes {
+		end := separator.FindIndex(text[:MaxBytes])
+		if end == nil {
+			return true
+		}
+		text = text[end[1]:]
+	}
+	return false
 }
 
 func (t *Total) add(document size) error {

@@ -105,22 +105,35 @@ func (r *podReader) table(ctx context.Context, p period) (*podTable, error) {
 	return t, r.readStarts(ctx, t)
 }
 
+// readOwned makes the table's rows only for a complete response, because they take far more memory than it does.
 func (r *podReader) readOwned(ctx context.Context, t *podTable) error {
-	return r.eachSeries(ctx, podOwnerSeries+`{`+ofPods+`}`, t.period, day, func(labels series.Labels) func(Point) {
+	owned := map[string][]bool{}
+	err := r.eachSeries(ctx, podOwnerSeries+`{`+ofPods+`}`, t.period, day, func(labels series.Labels) func(Point) {
 		if !r.owners[owner{labels["owner_kind"], labels["owner_name"]}] {
 			return func(Point) {}
 		}
-		states := t.pods[labels["pod"]]
-		if states == nil {
-			states = make([]podState, t.rows)
-			t.pods[labels["pod"]] = states
+		rows := owned[labels["pod"]]
+		if rows == nil {
+			rows = make([]bool, t.rows)
+			owned[labels["pod"]] = rows
 		}
 		return func(point Point) {
 			if row := t.row(point.At); row >= 0 && row < t.rows {
-				states[row].isOwned = true
+				rows[row] = true
 			}
 		}
 	})
+	if err != nil {
+		return err
+	}
+	for pod, rows := range owned {
+		states := make([]podState, t.rows)
+		for row, isOwned := range rows {
+			states[row].isOwned = isOwned
+		}
+		t.pods[pod] = states
+	}
+	return nil
 }
 
 func (r *podReader) readRates(ctx context.Context, t *podTable) error {
@@ -143,7 +156,9 @@ func (r *podReader) readStarts(ctx context.Context, t *podTable) error {
 	const warmUp = 5 * time.Minute
 	readyShares := map[string][]Point{}
 	err := r.each(ctx, `avg_over_time(`+over(readiness, r.window)+`) < 1`, t.period, func(labels series.Labels, point Point) {
-		readyShares[labels["pod"]] = append(readyShares[labels["pod"]], point)
+		if pod := labels["pod"]; t.at(pod, point.At) != nil {
+			readyShares[pod] = append(readyShares[pod], point)
+		}
 	})
 	if err != nil || len(readyShares) == 0 {
 		return err

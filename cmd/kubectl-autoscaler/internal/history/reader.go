@@ -100,9 +100,14 @@ func (r *reader) eachSeries(ctx context.Context, template string, p period, span
 	return nil
 }
 
-// points returns the values of a query that has one series.
+// points returns the values of a query that has one series. It keeps one value for each time, so that a server that sends
+// more cannot exhaust the memory.
 func (r *reader) points(ctx context.Context, template string, p period) (all []Point, err error) {
-	err = r.each(ctx, template, p, func(_ series.Labels, point Point) { all = append(all, point) })
+	err = r.each(ctx, template, p, func(_ series.Labels, point Point) {
+		if len(all) == 0 || point.At.After(all[len(all)-1].At) {
+			all = append(all, point)
+		}
+	})
 	return all, err
 }
 

@@ -362,6 +362,10 @@ func (l *loader) addTransformer(k *kustomization, entry string) {
 		k.patches = append(k.patches, path)
 		text, _ = manifest.ReadFile(path) // a folder has no text
 	}
+	if err := yamlinput.Check(text); err != nil {
+		k.fail(fmt.Errorf("one of its transformers cannot be read: %w", err))
+		return
+	}
 	configs, err := parseBuiltins(text)
 	if err != nil {
 		k.skipReason = cmp.Or(k.skipReason, "it has a transformer that is a plugin or a folder")

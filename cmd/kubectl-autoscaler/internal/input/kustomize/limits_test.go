@@ -30,6 +30,7 @@ func TestLimitsApplyBeforeRendering(t *testing.T) {
 		"rejects dense JSON":          {resource, `{"apiVersion":"v1","kind":"Thing","metadata":{"name":"t"},"data":` + items(270_000) + "}", "more than 262144 keys"},
 		"rejects too many in total":   {resource, things(5, items(220_000)), "more than 1048576 keys, values and items in total"},
 		"rejects too many documents":  {resource, strings.Repeat("---\n", maxReads), "more than 20000 documents"},
+		"rejects a large transformer": {"{resources: [hpa.yaml], transformers: [file]}", things(1, strings.Repeat("x", 4<<20)), "larger than 3 MiB"},
 		"reads a large file":          {resource, things(2, strings.Repeat("x", 2<<20)), ""},
 		"reads a large schema":        {"{resources: [hpa.yaml], openapi: {path: file}}", `{"definitions": {}, "info": {"title": "` + strings.Repeat("x", 4<<20) + `"}}`, ""},
 		"reads data that is not YAML": {"{resources: [hpa.yaml], configMapGenerator: [{name: c, files: [file]}]}", "-----BEGIN CERTIFICATE-----\n\x00: [", ""},
