@@ -108,7 +108,7 @@ func (d *Draft) noteKEDAZeroDifferences(s *scaledObjectSpec) {
 	if d.awakeBecause != "" {
 		return
 	}
-	d.noteWakeOnFailure(General)
+	d.noteWakeOnFailure(s.Fallback.wakeNoteKind())
 	if b := d.AutoScaler.Spec.Behavior; b != nil && b.ScaleDown != nil {
 		if b.ScaleDown.SelectPolicy == v1alpha1.SelectDisabled {
 			d.note(NeedsReview, "KEDA scales to zero even with scaleDown.selectPolicy: Disabled, but an AutoScaler does not. Remove that setting to let the workload become idle.")
