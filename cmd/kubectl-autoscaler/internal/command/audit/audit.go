@@ -96,7 +96,7 @@ func Command(streams cli.Streams) *cobra.Command {
 	o.kube.AddAll(flags)
 	o.selector.AddFlag(flags, "workloads")
 	flags.StringVarP(&o.output, "output", "o", "", "Output format: wide, json or csv. Defaults to a table.")
-	flags.StringVar(&o.config, "config", "", "Helm values of the operator's chart, or its configuration file, for the enabled kinds and the replica managers. Defaults to Deployments and the built-in managers.")
+	cli.OneFileVar(flags, &o.config, "config", "Helm values of the operator's chart, or its configuration file, for the enabled kinds and the replica managers. Defaults to Deployments and the built-in managers.")
 	flags.BoolVar(&o.noHeaders, "no-headers", false, "Do not print column headers.")
 	flags.StringSliceVar(&o.failOn, "fail-on", nil, "States and findings that cause exit status 1: "+strings.Join(failOnValues(), ", ")+".")
 	flags.BoolVar(&o.skipForbidden, "skip-forbidden", false, "Report other projects' replica managers that you may not list, such as ScaledObjects, as not checked instead of failing. Has no effect with --fail-on unowned.")

@@ -114,7 +114,7 @@ func (o *options) flags(c *cobra.Command) {
 	f := c.Flags()
 	o.Files.AddFlags(f)
 	o.Selector.AddFlag(f, "objects to report on")
-	f.StringVar(&o.Config, "config", "", "Helm values of the operator's chart, or its configuration file, for the platform's limits, defaults, rules, endpoints, kinds and replica managers. Without it, the built-in limits and managers apply, and any endpoint or kind is accepted.")
+	cli.OneFileVar(f, &o.Config, "config", "Helm values of the operator's chart, or its configuration file, for the platform's limits, defaults, rules, endpoints, kinds and replica managers. Without it, the built-in limits and managers apply, and any endpoint or kind is accepted.")
 	f.BoolVar(&o.Complete, "complete", false, "Assume that only the given objects exist, so that a missing MetricProfile or workload is a warning.")
 	f.BoolVar(&o.RenderCharts, "render-charts", false, fmt.Sprintf("Render the Helm charts in the folders, with their default values and with each values file alongside them. Nothing is downloaded. A rendering may use %s of CPU time and %d MiB of memory.", chart.DefaultLimits.CPU, chart.DefaultLimits.Memory>>20))
 	f.BoolVar(&o.showsSkipped, "show-skipped", false, "List all input that was skipped or not checked, instead of only counting it.")
