@@ -44,18 +44,23 @@ func TestCommands(t *testing.T) {
 		}
 	})
 
-	t.Run("compute the end of a pause with this machine's date and with that of macOS", func(t *testing.T) {
+	t.Run("compute the present and the end of a pause with this machine's date and with that of macOS", func(t *testing.T) {
+		const printsNow = "date -u +%Y-%m-%dT%H:%M:%SZ" // as POSIX defines it
 		end := time.Now().Add(2 * time.Hour).UTC()
 		bsdDate := `date() { [ "$*" = '-u -v+2H +%Y-%m-%dT%H:%M:%SZ' ] && echo ` + end.Format(time.RFC3339) + "; }\n"
 		calls := callOfDate.FindAllStringSubmatch(strings.Join(commands(t), "\n"), -1)
 		require.NotEmpty(t, calls)
 		for _, call := range calls {
-			for _, line := range []string{call[1], bsdDate + call[1]} {
+			want, lines := end, []string{call[1], bsdDate + call[1]}
+			if call[1] == printsNow {
+				want, lines = time.Now(), []string{printsNow}
+			}
+			for _, line := range lines {
 				output, err := exec.CommandContext(t.Context(), "sh", "-c", line).CombinedOutput()
 				require.NoError(t, err, line)
 				printed, err := time.Parse(time.RFC3339, strings.TrimSpace(string(output)))
 				require.NoError(t, err, line)
-				assert.WithinDuration(t, end, printed, 10*time.Minute, line)
+				assert.WithinDuration(t, want, printed, 10*time.Minute, line)
 			}
 		}
 	})
