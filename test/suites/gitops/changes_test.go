@@ -2,6 +2,8 @@
 
 package gitops
 
+import "github.com/stretchr/testify/require"
+
 // change is what a release does to a service.
 type change struct {
 	name string
@@ -20,7 +22,7 @@ var (
 		return r.withNewImage()
 	}}
 	newImageWithReplicas = &change{name: "image-with-replicas", next: func(r release) release { return r.withNewImage().withReplicas(lower) }}
-	rename               = &change{name: "rename", next: func(r release) release {
+	rename               = &change{name: "rename", prepare: (*service).stopWaiting, next: func(r release) release {
 		r.autoScaler = "renamed"
 		return r
 	}}
@@ -62,4 +64,18 @@ func (s *service) deployDryRun() {
 	r.dryRun = true
 	s.deploy(r)
 	s.awaitGuard("the guard is open", func() bool { return !s.guardClosed() })
+}
+
+// stopWaiting precedes the rename of an AutoScaler that waits for an HPA, because only one may wait.
+func (s *service) stopWaiting() {
+	s.Helper()
+	if !s.current.hpa {
+		return
+	}
+	if !s.tool.prunesFirst {
+		atOnce := s.current
+		atOnce.autoScaler = "renamed"
+		require.ErrorContains(s, s.tryDeploy(atOnce), `AutoScaler "`+workload+`" already waits`)
+	}
+	s.deployDryRun()
 }
