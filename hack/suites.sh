@@ -43,7 +43,7 @@ suite() {
 		"${APISERVER:?must be the path of a kube-apiserver; see docs/development/testing.md}" --version
 		use_apiserver
 		named_tests 'deploytools upgrade integration' TestInstall TestStoredObjects TestEachToolReleasesWhatAnAutoScalerHolds \
-			TestGuardOfKinds TestIgnoreManifestZero 'TestBusyPods/.*can_change_nothing_else.*' ;;
+			TestGuardOfKinds TestManifestZero 'TestBusyPods/.*can_change_nothing_else.*' ;;
 	days) ## The scaling rules in virtual time, against the HPA controller and our own record. DAYS=1-500,731 draws other days.
 		cd test/suites/hpa && go_test '' ./days ;;
 

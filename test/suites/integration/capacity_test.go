@@ -153,7 +153,7 @@ func TestSleepWithPods(t *testing.T) {
 		t.Parallel()
 		h := newPodsHarness(t)
 		settings := v1alpha1.ScaleToZero{CooldownSeconds: new(int32(zeroCooldown / time.Second)), MinActiveReplicas: minActive}
-		h.manage(2, h.queueWorker("web", false).Utilization(resource, 70).Bounds(0, maxReplicas).ScaleToZero(settings))
+		h.manage(2, h.queueWorker("web").Utilization(resource, 70).Bounds(0, maxReplicas).ScaleToZero(settings))
 		h.metrics.Value(0)
 		return h
 	}

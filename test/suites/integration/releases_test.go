@@ -23,7 +23,7 @@ var (
 // guardedWorker returns a harness whose guard is closed for a workload of 3 replicas.
 func guardedWorker(t *testing.T) *harness {
 	t.Helper()
-	h := busyWorker(t, false)
+	h := busyWorker(t)
 	h.closeGuard()
 	return h
 }
@@ -91,7 +91,7 @@ func TestADeployThatRemovesTheAutoScaler(t *testing.T) {
 		h.finishDeploy()
 		assert.Equal(t, int32(6), h.replicas())
 	})
-	for name, worker := range map[string]func(*testing.T) *harness{"running": func(t *testing.T) *harness { return busyWorker(t, false) }, "idle": idleWorker} { //nolint:thelper // it only binds an argument
+	for name, worker := range map[string]func(*testing.T) *harness{"running": busyWorker, "idle": idleWorker} {
 		t.Run("gets no more than the maximum of an AutoScaler that becomes a dry run, "+name, func(t *testing.T) {
 			h := worker(t)
 			h.closeGuard()
@@ -106,7 +106,7 @@ func TestADeployThatRemovesTheAutoScaler(t *testing.T) {
 	for name, meanwhile := range map[string]func(h *harness){
 		"the deploy is long over":  func(h *harness) { h.advance(6 * time.Minute) },
 		"the AutoScaler is paused": func(h *harness) { h.setPaused(true) },
-		"another AutoScaler waits": func(h *harness) { h.create(h.queueWorker("renamed", false).ClaimPolicy(v1alpha1.ClaimWait).Obj()) },
+		"another AutoScaler waits": func(h *harness) { h.create(h.queueWorker("renamed").ClaimPolicy(v1alpha1.ClaimWait).Obj()) },
 		"an HPA follows":           func(h *harness) { h.create(builders.HPA(h.namespace, "web", "web")) },
 		"somebody has used kubectl scale": func(h *harness) {
 			h.scaleByHand(0)
@@ -129,15 +129,6 @@ func TestADeployThatRemovesTheAutoScaler(t *testing.T) {
 }
 
 func TestADeployOfZeroThatRemovesAnIdleAutoScaler(t *testing.T) {
-	t.Run("leaves the workload at 0 if the 0 is certainly the manifest's", func(t *testing.T) {
-		h := idlePair(t)
-		h.closeGuard()
-		h.mustApply(5, asHelm...)
-		h.mustApply(0, asHelm...)
-		h.remove("web")
-		assert.Zero(t, h.replicas())
-		assert.Contains(t, strings.Join(h.events.take("LeftAtZero"), "\n"), "its manifest asks for 0 replicas")
-	})
 	for name, deploy := range map[string]func(h *harness){
 		"the 0 may be a copy": func(h *harness) { h.mustApply(0, asArgoCD...) },
 		"a client-side Helm only owns the 0 because its count was kept": func(h *harness) {
@@ -150,11 +141,7 @@ func TestADeployOfZeroThatRemovesAnIdleAutoScaler(t *testing.T) {
 			h.mustApply(0, asHelm...)
 			h.create(builders.HPA(h.namespace, "web", "web"))
 		},
-		"ignoreManifestZero is set": func(h *harness) {
-			h.edit(func(a *v1alpha1.AutoScaler) { a.Spec.ScaleToZero.IgnoreManifestZero = true })
-			h.poll()
-			h.mustApply(0, asHelm...)
-		},
+		"Helm has applied the 0": func(h *harness) { h.mustApply(0, asHelm...) },
 	} {
 		t.Run("wakes the workload and says so if "+name, func(t *testing.T) {
 			h := idlePair(t)
@@ -271,9 +258,11 @@ func TestAWakeThatTheBindingDoesNotRecord(t *testing.T) {
 }
 
 func TestADeployOfZeroAfterAWake(t *testing.T) {
+	// With a minimum of 0, no deploy stops the workload at any time.
 	woken := func(t *testing.T) *harness {
 		t.Helper()
 		h := idleWorker(t)
+		h.edit(requireOneReplica)
 		h.requireWakes("web")
 		return h
 	}
@@ -319,12 +308,12 @@ func TestADeployOfZeroAfterAWake(t *testing.T) {
 }
 
 func TestADeployDuringAPause(t *testing.T) {
-	paused := func(t *testing.T, change func(*v1alpha1.AutoScalerSpec)) *harness {
+	paused := func(t *testing.T, change func(*v1alpha1.AutoScaler)) *harness {
 		t.Helper()
 		h := guardedWorker(t)
 		h.edit(func(a *v1alpha1.AutoScaler) {
 			a.Spec.Paused = true
-			change(&a.Spec)
+			change(a)
 		})
 		h.poll()
 		h.advance(time.Minute)
@@ -338,29 +327,29 @@ func TestADeployDuringAPause(t *testing.T) {
 		require.NoError(h, err, output)
 		return output
 	}
-	t.Run("cannot lower a count that is kept, but can raise it", func(t *testing.T) {
-		h := paused(t, func(s *v1alpha1.AutoScalerSpec) { s.PauseKeepsCount = true })
-		for _, replicas := range []int32{1, 0} {
-			assert.Contains(t, deploy(h, replicas), "is paused: the replica count stays at 10")
-			require.Equal(t, int32(10), h.replicas())
-		}
+	t.Run("cannot lower the count, but can raise it", func(t *testing.T) {
+		h := paused(t, requireOneReplica)
+		assert.Contains(t, deploy(h, 1), "is paused: the replica count stays at 10")
+		require.Equal(t, int32(10), h.replicas())
 		assert.Contains(t, deploy(h, 12), "raises the replica count")
 		assert.Equal(t, int32(12), h.replicas())
 		h.scaleByHand(4)
 		assert.Equal(t, int32(4), h.replicas())
 	})
-	t.Run("lowers any other count, with a warning", func(t *testing.T) {
-		h := paused(t, func(*v1alpha1.AutoScalerSpec) {})
-		assert.Contains(t, deploy(h, 1), "lowers the replica count of Deployment "+h.namespace+"/web from 10 to 1")
-		assert.Equal(t, int32(1), h.replicas())
+	t.Run("stops a service, with a warning", func(t *testing.T) {
+		h := paused(t, requireOneReplica)
+		assert.Contains(t, deploy(h, 0), "lowers the replica count of Deployment "+h.namespace+"/web from 10 to 0")
+		h.poll()
+		h.setPaused(false)
+		h.requireStaysStopped()
 	})
-	t.Run("does not stop a workload with ignoreManifestZero", func(t *testing.T) {
-		h := paused(t, func(s *v1alpha1.AutoScalerSpec) { s.ScaleToZero.IgnoreManifestZero = true })
+	t.Run("does not stop a workload with a minimum of 0", func(t *testing.T) {
+		h := paused(t, func(*v1alpha1.AutoScaler) {})
 		assert.Contains(t, deploy(h, 0), "the replica count stays at 10")
 		assert.Equal(t, int32(10), h.replicas())
 	})
 	t.Run("is an ordinary one again when the pause has ended", func(t *testing.T) {
-		h := paused(t, func(s *v1alpha1.AutoScalerSpec) { s.PauseKeepsCount = true })
+		h := paused(t, requireOneReplica)
 		h.setPaused(false)
 		assert.Empty(t, h.binding().Spec.Pause)
 		assert.True(t, h.binding().Closed())

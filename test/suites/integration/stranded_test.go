@@ -35,6 +35,13 @@ func idlePair(t *testing.T) *harness {
 	return h
 }
 
+// requireOneReplica makes a worker's AutoScaler one that does not scale to zero.
+func requireOneReplica(a *v1alpha1.AutoScaler) {
+	a.Spec.MinReplicas = 1
+	a.Spec.ScaleToZero = nil
+	a.Spec.Metrics[0].ActivationThreshold = ""
+}
+
 func (h *harness) setPaused(paused bool) {
 	h.Helper()
 	h.edit(func(a *v1alpha1.AutoScaler) { a.Spec.Paused = paused })
@@ -76,7 +83,7 @@ func TestLeavingAnIdleWorkload(t *testing.T) {
 			h.setPaused(false)
 		},
 		"is succeeded by one that has to yield": func(h *harness) {
-			h.create(h.queueWorker("renamed", false).ClaimPolicy(v1alpha1.ClaimWait).Obj(), builders.HPA(h.namespace, "web", "web"))
+			h.create(h.queueWorker("renamed").ClaimPolicy(v1alpha1.ClaimWait).Obj(), builders.HPA(h.namespace, "web", "web"))
 			h.remove("web")
 			h.pollNamed("renamed")
 		},
@@ -101,7 +108,7 @@ func TestLeavingAnIdleWorkload(t *testing.T) {
 			h.poll()
 		},
 		"another AutoScaler waits": func(h *harness) {
-			h.create(h.queueWorker("renamed", false).ClaimPolicy(v1alpha1.ClaimWait).Obj())
+			h.create(h.queueWorker("renamed").ClaimPolicy(v1alpha1.ClaimWait).Obj())
 			h.remove("web")
 		},
 		"its AutoScaler moves to another workload": func(h *harness) {
@@ -169,7 +176,7 @@ func TestLeavingAnIdleWorkload(t *testing.T) {
 		assert.True(t, h.binding().Free())
 	})
 	t.Run("waits for the previous leader's write of 0", func(t *testing.T) {
-		h := busyWorker(t, false)
+		h := busyWorker(t)
 		_, err := h.reconciler.Arbiter.SetZero(t.Context(), h.binding(), binding.Zero{Idle: true})
 		require.NoError(t, err)
 		h.restart()
@@ -216,22 +223,22 @@ func TestLeavingAnIdleWorkload(t *testing.T) {
 func TestAStopSurvives(t *testing.T) {
 	stopped := func(t *testing.T) *harness {
 		t.Helper()
-		h := busyWorker(t, true)
+		h := busyWorker(t)
 		h.scaleByHand(0)
 		h.poll()
 		return h
 	}
-	t.Run("the replacement of an AutoScaler with startIdle", func(t *testing.T) {
+	t.Run("the replacement of the AutoScaler", func(t *testing.T) {
 		h := stopped(t)
 		h.remove("web")
-		h.create(h.queueWorker("web", true).Obj())
+		h.create(h.queueWorker("web").Obj())
 		h.requireStaysStopped()
 	})
 	t.Run("that replacement if the operator saw only the deletion", func(t *testing.T) {
-		h := busyWorker(t, true)
+		h := busyWorker(t)
 		h.scaleByHand(0)
 		h.remove("web")
-		h.create(h.queueWorker("web", true).Obj())
+		h.create(h.queueWorker("web").Obj())
 		h.requireStaysStopped()
 	})
 	t.Run("the replacement of the workload", func(t *testing.T) {
@@ -260,7 +267,7 @@ func TestAStopSurvives(t *testing.T) {
 		h.remove("web")
 		h.advance(absence)
 		hpa := builders.HPA(h.namespace, "web", "web")
-		h.create(hpa, h.queueWorker("web", false).ClaimPolicy(v1alpha1.ClaimWait).Obj())
+		h.create(hpa, h.autoscaler().ClaimPolicy(v1alpha1.ClaimWait).Obj())
 		h.next()
 		h.delete(hpa)
 		h.requireStaysStopped()
@@ -272,7 +279,7 @@ func TestAStopSurvives(t *testing.T) {
 		h.scaleByHand(2)
 		h.reconcileRetention()
 		h.scaleByHand(0)
-		h.create(h.queueWorker("web", false).Obj())
+		h.create(h.autoscaler().Obj())
 		h.requireStaysStopped()
 	})
 }
@@ -286,7 +293,7 @@ func (h *harness) pauseFor(d time.Duration) {
 
 func TestZeroDuringAPause(t *testing.T) {
 	t.Run("ends with a pause that has an end", func(t *testing.T) {
-		h := busyWorker(t, false)
+		h := busyWorker(t)
 		h.pauseFor(time.Minute)
 		h.poll()
 		h.scaleByHand(0)
@@ -295,7 +302,7 @@ func TestZeroDuringAPause(t *testing.T) {
 		h.requireWakes("web")
 	})
 	t.Run("ends although the operator was down for the whole pause", func(t *testing.T) {
-		h := busyWorker(t, false)
+		h := busyWorker(t)
 		h.pauseFor(time.Minute)
 		h.scaleByHand(0)
 		h.advance(time.Hour)
@@ -303,7 +310,7 @@ func TestZeroDuringAPause(t *testing.T) {
 		h.requireWakes("web")
 	})
 	t.Run("outlasts a pause without an end", func(t *testing.T) {
-		h := busyWorker(t, true)
+		h := busyWorker(t)
 		h.setPaused(true)
 		h.scaleByHand(0)
 		h.poll()
@@ -311,7 +318,7 @@ func TestZeroDuringAPause(t *testing.T) {
 		h.requireStaysStopped()
 	})
 	t.Run("is not a stop that comes after the end", func(t *testing.T) {
-		h := busyWorker(t, false)
+		h := busyWorker(t)
 		h.pauseFor(pollInterval)
 		h.poll()
 		h.next()
@@ -321,21 +328,20 @@ func TestZeroDuringAPause(t *testing.T) {
 }
 
 // make test-apiserver also runs this test on the oldest supported Kubernetes.
-func TestIgnoreManifestZero(t *testing.T) {
+func TestManifestZero(t *testing.T) {
 	for mode, flags := range applyModes {
-		deployed := func(t *testing.T, ignore bool) *harness {
+		deployed := func(t *testing.T) *harness {
 			t.Helper()
 			t.Parallel()
 			h := newHarness(t)
 			h.mustApply(0, flags...)
-			a := h.queueWorker("web", !ignore).Obj()
-			a.Spec.ScaleToZero.IgnoreManifestZero = ignore
-			h.create(a)
+			h.create(h.queueWorker("web").Obj())
 			h.requireWakes("web")
+			h.pollFor(time.Minute + pollInterval) // until then, any 0 could be an outdated copy
 			return h
 		}
 		t.Run("keeps the count in a deploy, with a warning, "+mode, func(t *testing.T) {
-			h := deployed(t, true)
+			h := deployed(t)
 			h.closeGuard()
 			output, err := h.applyManifest(0, flags...)
 			require.NoError(t, err, output)
@@ -349,7 +355,7 @@ func TestIgnoreManifestZero(t *testing.T) {
 			assert.Equal(t, int32(3), h.replicas())
 		})
 		t.Run("restores the count after a deploy that the guard let through, "+mode, func(t *testing.T) {
-			h := deployed(t, true)
+			h := deployed(t)
 			h.mustApply(0, flags...)
 			h.restart()
 			h.poll()
@@ -357,16 +363,17 @@ func TestIgnoreManifestZero(t *testing.T) {
 			assert.False(t, h.binding().Spec.Idle)
 		})
 		t.Run("lets kubectl scale stop the workload for all later deploys, "+mode, func(t *testing.T) {
-			h := deployed(t, true)
+			h := deployed(t)
 			h.closeGuard()
 			h.mustKubectl("scale", "deployment/web", "--replicas=0")
 			h.poll()
 			h.mustApply(0, flags...)
 			h.requireStaysStopped()
 		})
-		t.Run("is needed, or a deploy stops the workload, "+mode, func(t *testing.T) {
-			h := deployed(t, false)
-			h.pollFor(time.Minute + pollInterval) // until then, the 0 could be an outdated copy
+		t.Run("stops the workload with a minimum above 0, "+mode, func(t *testing.T) {
+			h := deployed(t)
+			h.edit(requireOneReplica)
+			h.poll()
 			h.closeGuard()
 			h.mustApply(0, flags...)
 			h.requireStaysStopped()
@@ -375,7 +382,7 @@ func TestIgnoreManifestZero(t *testing.T) {
 }
 
 func TestTheStatusOfAStoppedWorkloadHasNoLoad(t *testing.T) {
-	h := busyWorker(t, false)
+	h := busyWorker(t)
 	require.NotEmpty(t, h.get("web").Status.Load)
 	h.scaleByHand(0)
 	s := h.poll().Status

@@ -26,9 +26,9 @@ const (
 )
 
 // queueWorker returns a builder for an AutoScaler of "web" that scales to zero.
-func (h *harness) queueWorker(name string, startIdle bool) *builders.AutoScaler {
+func (h *harness) queueWorker(name string) *builders.AutoScaler {
 	h.Helper()
-	settings := v1alpha1.ScaleToZero{CooldownSeconds: new(int32(zeroCooldown / time.Second)), StartIdle: startIdle}
+	settings := v1alpha1.ScaleToZero{CooldownSeconds: new(int32(zeroCooldown / time.Second))}
 	return h.autoscalerNamed(name).Steps(4, 4).Activation("0").ScaleToZero(settings)
 }
 
@@ -37,7 +37,7 @@ func idleWorker(t *testing.T) *harness {
 	t.Helper()
 	t.Parallel()
 	h := newHarness(t)
-	h.manage(1, h.queueWorker("web", false))
+	h.manage(1, h.queueWorker("web"))
 	h.metrics.Value(0)
 	h.poll()
 	h.pollFor(zeroCooldown - pollInterval)
@@ -48,11 +48,11 @@ func idleWorker(t *testing.T) *harness {
 }
 
 // busyWorker returns a harness whose AutoScaler holds "web" at the 3 replicas that its work needs.
-func busyWorker(t *testing.T, startIdle bool) *harness {
+func busyWorker(t *testing.T) *harness {
 	t.Helper()
 	t.Parallel()
 	h := newHarness(t)
-	h.manage(3, h.queueWorker("web", startIdle))
+	h.manage(3, h.queueWorker("web"))
 	h.metrics.Value(300)
 	h.poll()
 	return h
@@ -191,7 +191,7 @@ func TestIdleWorkload(t *testing.T) {
 	})
 	t.Run("wakes under an owner with another name", func(t *testing.T) {
 		h := idleWorker(t)
-		h.create(h.queueWorker("renamed", false).ClaimPolicy(v1alpha1.ClaimWait).Obj())
+		h.create(h.queueWorker("renamed").ClaimPolicy(v1alpha1.ClaimWait).Obj())
 		h.requireWaiting("renamed")
 		h.remove("web")
 		h.pollNamed("renamed")
@@ -203,7 +203,7 @@ func TestIdleWorkload(t *testing.T) {
 		h.setPaused(true)
 		h.remove("web")
 		h.restart()
-		h.create(h.queueWorker("web", false).Obj())
+		h.create(h.queueWorker("web").Obj())
 		h.requireWakes("web")
 	})
 	t.Run("wakes although it was recreated with 0 replicas", func(t *testing.T) {
@@ -228,19 +228,19 @@ func TestIdleWorkload(t *testing.T) {
 		h := idleWorker(t)
 		h.setPaused(true)
 		h.remove("web")
-		h.create(h.queueWorker("web", false).Obj())
+		h.create(h.queueWorker("web").Obj())
 		h.advance(2 * time.Hour)
 		h.requireWakes("web")
 	})
 	t.Run("wakes under a new owner if the previous leader's write of 0 arrives late", func(t *testing.T) {
-		h := busyWorker(t, false)
+		h := busyWorker(t)
 		_, err := h.reconciler.Arbiter.SetZero(t.Context(), h.binding(), binding.Zero{Idle: true})
 		require.NoError(t, err)
 		h.restart()
 		previous := binding.PreviousLeader{WritesEnd: h.clock.Now().Add(pollInterval)}
 		h.reconciler.Arbiter.PreviousLeader = func() binding.PreviousLeader { return previous }
 		h.remove("web")
-		h.create(h.queueWorker("web", false).Obj())
+		h.create(h.queueWorker("web").Obj())
 		h.poll()
 		h.scaleAs(0, controller.FieldManager)
 		h.requireWakes("web")
@@ -252,7 +252,7 @@ func TestIdleWorkload(t *testing.T) {
 		h.advance(-absence) // admission dates the next claim by the real clock
 		h.remove("web")
 		h.advance(absence)
-		h.create(h.queueWorker("web", false).Obj())
+		h.create(h.queueWorker("web").Obj())
 		h.requireStaysStopped()
 	})
 }
@@ -301,13 +301,11 @@ func TestOutageAndZero(t *testing.T) {
 }
 
 func TestStoppedWorkload(t *testing.T) {
-	for name, startIdle := range map[string]bool{"is never started": false, "is never started, even with startIdle": true} {
-		t.Run(name, func(t *testing.T) {
-			h := busyWorker(t, startIdle)
-			h.scaleByHand(0)
-			h.requireStaysStopped()
-		})
-	}
+	t.Run("is never started", func(t *testing.T) {
+		h := busyWorker(t)
+		h.scaleByHand(0)
+		h.requireStaysStopped()
+	})
 	t.Run("is never started if it was stopped right after a wake", func(t *testing.T) {
 		h := idleWorker(t)
 		h.metrics.Value(300)
@@ -334,7 +332,7 @@ func TestStoppedWorkload(t *testing.T) {
 	t.Run("is never started if it was stopped just as it was to become idle", func(t *testing.T) {
 		t.Parallel()
 		h := newHarness(t)
-		h.manage(1, h.queueWorker("web", false))
+		h.manage(1, h.queueWorker("web"))
 		h.metrics.Value(0)
 		h.poll()
 		h.pollFor(zeroCooldown - pollInterval)
@@ -342,8 +340,8 @@ func TestStoppedWorkload(t *testing.T) {
 		h.requireCondition(h.next(), v1alpha1.ConditionAbleToScale, metav1.ConditionFalse, v1alpha1.ReasonScaleConflict)
 		h.requireStaysStopped()
 	})
-	t.Run("is never started, even with startIdle, if its binding was deleted and could not be replaced at once", func(t *testing.T) {
-		h := busyWorker(t, true)
+	t.Run("is never started if its binding was deleted and could not be replaced at once", func(t *testing.T) {
+		h := busyWorker(t)
 		h.scaleByHand(0)
 		h.poll()
 		h.failWithoutBinding()
@@ -351,7 +349,7 @@ func TestStoppedWorkload(t *testing.T) {
 	})
 }
 
-func TestStartIdle(t *testing.T) {
+func TestZeroAtTheTakeover(t *testing.T) {
 	leftByKEDA := func(t *testing.T) *harness {
 		t.Helper()
 		t.Parallel()
@@ -361,9 +359,9 @@ func TestStartIdle(t *testing.T) {
 		h.metrics.Value(0)
 		return h
 	}
-	t.Run("adopts a count of 0 at the takeover", func(t *testing.T) {
+	t.Run("is idle", func(t *testing.T) {
 		h := leftByKEDA(t)
-		h.create(h.queueWorker("web", true).Obj())
+		h.create(h.queueWorker("web").Obj())
 		h.poll()
 		h.restart()
 		h.requireIdle(h.next())
@@ -371,20 +369,31 @@ func TestStartIdle(t *testing.T) {
 		h.scaleByHand(0)
 		h.requireStaysStopped()
 	})
-	t.Run("adopts a count of 0 from an autoscaler to which it had yielded", func(t *testing.T) {
-		h := busyWorker(t, true)
+	t.Run("is idle after an autoscaler to which it had yielded", func(t *testing.T) {
+		h := busyWorker(t)
 		h.whileAnHPAIsBack(func() { h.scaleAs(0, "keda") })
 		h.requireWakes("web")
 	})
-	t.Run("is needed to adopt a count of 0", func(t *testing.T) {
+	t.Run("is a stop with a minimum above 0", func(t *testing.T) {
 		h := leftByKEDA(t)
-		h.create(h.queueWorker("web", false).Obj())
+		h.create(h.autoscaler().Obj())
 		h.requireStaysStopped()
 	})
-	t.Run("is simulated by a dry run, and applies when that ends", func(t *testing.T) {
+	t.Run("is not woken during a pause, by work or by an outage", func(t *testing.T) {
+		h := leftByKEDA(t)
+		h.create(h.queueWorker("web").Paused().Obj())
+		h.metrics.Value(300)
+		h.pollFor(zeroMaxAge)
+		h.metrics.Status(http.StatusInternalServerError)
+		h.pollFor(zeroMaxAge + pollInterval)
+		require.Zero(t, h.replicas())
+		h.edit(func(a *v1alpha1.AutoScaler) { a.Spec.Paused = false })
+		h.requireWakes("web")
+	})
+	t.Run("is idle for a dry run, and when that ends", func(t *testing.T) {
 		h := leftByKEDA(t)
 		h.reportPods(workload.Deployment, 0, 0)
-		h.create(h.queueWorker("web", true).DryRun().Obj())
+		h.create(h.queueWorker("web").DryRun().Obj())
 		h.requireShadow(h.poll(), 0, 0)
 		h.metrics.Value(300)
 		h.requireShadow(h.next(), 3, 3)

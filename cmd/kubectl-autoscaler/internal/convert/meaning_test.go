@@ -92,7 +92,7 @@ func TestMeaning(t *testing.T) {
 		"keda-redis-cluster":         {review: []string{"does not report an empty list"}},
 		"keda-sqs": {
 			review: []string{"CloudWatch, which can be minutes behind", "always-on keeps it awake.* 20 minutes"},
-			field:  func(s specOf) any { return []any{s.ScaleToZero.StartIdle, s.Schedules[0].MinReplicas} }, want: "[true, 1]",
+			field:  func(s specOf) any { return []any{s.MinReplicas, s.Schedules[0].MinReplicas} }, want: "[0, 1]",
 		},
 		"latency-is-nan-without-traffic": {},
 		"long-job-on-amqp": {
@@ -103,7 +103,7 @@ func TestMeaning(t *testing.T) {
 		"name-is-a-variable":          {failure: `it contains the variable \$\{APP\}.*pipe the substituted manifest to -f -\n$`},
 		"probe-gate-wakes-on-failure": {review: []string{wakesOnFailure}},
 		"replicas-zero-in-manifest": {
-			field: func(s specOf) any { return s.ScaleToZero.IgnoreManifestZero }, want: "true",
+			field: func(s specOf) any { return s.MinReplicas }, want: "0",
 		},
 	}
 	files, err := filepath.Glob("testdata/*.yaml")
