@@ -4,7 +4,6 @@
   # The language golang would build every binary of the module, including those of the tests.
   language: script
   entry: hack/validate.sh .
-  args: [--checks-as-errors]
   # A fault involves several files, of which a commit may change or delete just one.
   pass_filenames: false
   always_run: true

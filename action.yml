@@ -6,7 +6,7 @@ inputs:
     default: .
   args:
     description: Flags for kubectl autoscaler validate, separated by white space.
-    default: --checks-as-errors
+    default: ""
 runs:
   using: composite
   steps:

@@ -55,7 +55,7 @@ func main() {
 	console.Title("What to try next")
 	console.Say(
 		"Keep this control plane running, and use it yourself:  make demo DEMO_KEEP=1",
-		"Check your own repository:                             make install-plugin && kubectl autoscaler validate PATH --render-charts",
+		"Check your own repository:                             make install-plugin && kubectl autoscaler validate PATH",
 		"Keep your HPAs' counts during deploys:                 docs/concepts/guard.md#keep-an-hpas-count",
 		"Install the operator and replace an HPA:               docs/getting-started/tutorial.md",
 	)

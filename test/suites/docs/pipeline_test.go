@@ -81,8 +81,9 @@ func TestPipeline(t *testing.T) {
 	})
 	for name, tc := range map[string]struct{ paths, args, want string }{
 		"annotates faults and fails by default": {action.Inputs["paths"].Default, action.Inputs["args"].Default, `(?s)::error file=my apps/faults.yaml,line=6.*status 1`},
-		"takes a path per line":                 {"my apps/healthy.yaml\nmy apps/healthy-overlays\n", "--complete\n--checks-as-errors", `3 kustomizations rendered: .* 0 notes; 5 autoscalers checked against their workloads\n$`},
-		"only reports without flags":            {"my apps/faults.yaml", "", `7 notes; .* 1 autoscaler not checked\n$`},
+		"takes a path per line":                 {"my apps/healthy.yaml\nmy apps/healthy-overlays\n", "--complete\n--warnings-as-errors", `3 kustomizations rendered: .* 0 notes; 5 autoscalers checked against their workloads\n$`},
+		"still fails with other flags":          {"my apps/faults.yaml", "--show-skipped", `(?s)::error .*status 1`},
+		"only reports on request":               {"my apps/faults.yaml", "--checks-as-errors=false", `7 notes; .* 1 autoscaler not checked\n$`},
 	} {
 		t.Run("the action "+name, func(t *testing.T) {
 			shell.Env = append(shell.Env, "INPUT_PATHS="+tc.paths, "INPUT_ARGS="+tc.args, "STEP="+steps["validate"])

@@ -115,11 +115,11 @@ func TestValidateOnServer(t *testing.T) {
 		"names a count that does not render":    {counted("held", overlay+"\npatches: [{patch: x}]"), []string{namespace}, 0, unchecked + "did not render"},
 		"names a chart": {
 			files{"Chart.yaml": "{apiVersion: v2, name: web, version: 1.0.0}", "templates/hpa.yaml": second},
-			[]string{namespace, "--render-charts"}, 0, "not checked: 1 chart against the cluster: Chart.yaml; pipe the output of your helm template",
+			[]string{namespace}, 0, "not checked: 1 chart against the cluster: Chart.yaml; pipe the output of your helm template",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			code, output := validate(t, tc.files, append(tc.args, "--warnings-as-errors", "--checks-as-errors")...)
+			code, output := validate(t, tc.files, append(tc.args, "--warnings-as-errors")...)
 			assert.Equal(t, tc.code, code, output)
 			assert.Regexp(t, tc.want, output)
 		})
@@ -146,10 +146,10 @@ func TestValidateOnServer(t *testing.T) {
 		output, err := h.kubectl([]byte("apiVersion: v1\nkind: LimitRange\nmetadata: {name: defaults}\nspec: {limits: [{type: Container, default: {cpu: 1}}]}"), "create", "-f", "-")
 		require.NoError(t, err, output)
 
-		code, output := validate(t, manifests, namespace, "--checks-as-errors")
+		code, output := validate(t, manifests, namespace)
 		assert.Zero(t, code, output)
 
-		code, output = validate(t, manifests, namespace, "--checks-as-errors", "--as=nobody")
+		code, output = validate(t, manifests, namespace, "--as=nobody")
 		assert.Equal(t, 1, code, output)
 		assert.Contains(t, output, "missing-request")
 	})
@@ -158,7 +158,7 @@ func TestValidateOnServer(t *testing.T) {
 		accepting.Annotations = map[string]string{"accept.autoscale.example.com/sets-replicas": "on purpose"}
 		h.create(accepting)
 
-		code, output := validate(t, counted("accepted", overlay), "--checks-as-errors")
+		code, output := validate(t, counted("accepted", overlay))
 
 		assert.Zero(t, code, output)
 		assert.Contains(t, output, "1 accepted")

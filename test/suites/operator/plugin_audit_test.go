@@ -99,7 +99,7 @@ func TestAuditFindings(t *testing.T) {
 			c.create(hpa)
 		}
 		missing := func(user string, flags ...string) (names []string) {
-			result := c.plugin(user, append([]string{"audit", "-o=json"}, flags...)...)
+			result := c.plugin(user, append([]string{"audit", "-o=json", "--fail-on="}, flags...)...)
 			require.Zero(t, result.code)
 			var found struct{ MissingTargets []struct{ Name string } }
 			require.NoError(t, json.Unmarshal([]byte(result.out), &found))
@@ -113,7 +113,7 @@ func TestAuditFindings(t *testing.T) {
 		assert.Equal(t, []string{"early", "group", "kind", "name"}, missing(reader))
 		assert.Equal(t, []string{"group", "kind", "name"}, missing(reader, "-l=team=shop"))
 		assert.Equal(t, []string{"early", "group", "name"}, missing(narrow))
-		result := c.plugin(reader, "audit", "--fail-on=missing-target")
+		result := c.plugin(reader, "audit")
 		assert.Equal(t, 1, result.code)
 		assert.Contains(t, result.err, "targets StatefulSet.apps/web, which does not exist")
 	})

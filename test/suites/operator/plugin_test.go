@@ -87,7 +87,8 @@ func TestThePluginShowsWhoOwnsAndWhy(t *testing.T) {
 
 	t.Run("audit", func(t *testing.T) {
 		result := c.plugin(reader, "audit")
-		assert.Zero(t, result.code)
+		assert.Equal(t, 1, result.code)
+		assert.Zero(t, c.plugin(reader, "audit", "--fail-on=").code)
 		var order []string
 		for line := range strings.Lines(result.out) {
 			if cells := strings.Fields(line); cells[0] == c.namespace {

@@ -37,6 +37,19 @@ func isOfTestValues(f Finding) bool {
 	return isSizing && filepath.Dir(f.Rendering.Values) == filepath.Join(f.Rendering.Chart, "ci")
 }
 
+// hintForDefaults gives the ways out of a finding that fails the run, because many charts are never deployed with
+// their default values.
+func hintForDefaults(f Finding) string {
+	const hint = "if you never deploy the chart's defaults, --exclude the chart and pipe the output of your helm template command to -f -"
+	switch {
+	case f.Level == LevelError:
+		return hint
+	case f.Check != "" && f.Reason == "":
+		return hint + ", or accept the finding with the annotation " + f.Check.Annotation() + ": REASON"
+	}
+	return ""
+}
+
 // mergeRenderings reports a finding in a template once, with all the values files that lead to it.
 func (r *Report) mergeRenderings() {
 	type key struct {
@@ -58,8 +71,12 @@ func (r *Report) mergeRenderings() {
 		if _, found := first[k]; !found {
 			first[k], merged = len(merged), append(merged, f)
 		}
-		if kept := &merged[first[k]]; !slices.Contains(kept.Values, f.Rendering.Values) {
+		kept := &merged[first[k]]
+		if !slices.Contains(kept.Values, f.Rendering.Values) {
 			kept.Values = append(kept.Values, f.Rendering.Values)
+		}
+		if chart.HasOnlyDefaults(f.Rendering) {
+			kept.Hint = hintForDefaults(f)
 		}
 	}
 	r.Findings = merged

@@ -73,6 +73,8 @@ type Finding struct {
 	// Rendering is the first rendering of a chart that has the finding, and Values has the values files of all.
 	Rendering manifest.Rendering
 	Values    []string
+	// Hint says what to do if a chart is not deployed with the values that have led to the finding.
+	Hint string
 	// IsSkip is true if it only says that input was skipped, which the report's Coverage sums up.
 	IsSkip bool
 	// Check is set for a fault between an autoscaler and other objects. Reason is set if an annotation accepts it.
@@ -109,6 +111,9 @@ func (f *Finding) Description() string {
 	}
 	if len(f.Values) > 0 {
 		how := strings.TrimSpace(f.Rendering.Packaged + " as rendered with " + human.Abbreviate(f.Values))
+		if f.Hint != "" {
+			how += "; " + f.Hint
+		}
 		return text + " (" + cli.Escape(how) + ")"
 	}
 	if f.Kustomization == "" || f.Kustomization == f.Position.File {

@@ -71,15 +71,29 @@ func (o *Options) Run(ctx context.Context, streams cli.Streams) (*Report, error)
 		fromServer, err = o.checkOnServer(ctx, r, files, items)
 	}
 	faults := slices.DeleteFunc(r.linter.Run(), func(f lint.Finding) bool { return isLeftOut(f.Document) })
-	for _, d := range files.surveyed {
-		faults = append(faults, lint.CheckKind(d)...)
-		faults = append(faults, lint.CheckAnnotations(d)...)
-	}
+	faults = append(faults, files.checkEachObject()...)
 	compared, uncompared := r.linter.Coverage()
 	markUnscaled(items, slices.Concat(compared, uncompared))
 	report := newReport(files, r.addFaults(slices.Concat(items, fromServer), faults))
 	report.addCoverage(files.set, slices.DeleteFunc(compared, isLeftOut), slices.DeleteFunc(uncompared, isLeftOut))
 	return report, err
+}
+
+// checkEachObject runs the checks that need only one object, and records the values that they cannot judge.
+func (c *contents) checkEachObject() []lint.Finding {
+	var faults []lint.Finding
+	for _, d := range c.surveyed {
+		invalid, unknown := lint.CheckValues(d)
+		faults = append(faults, slices.Concat(lint.CheckKind(d), lint.CheckAnnotations(d), invalid)...)
+		for _, field := range unknown {
+			detail := field
+			if values := d.Rendering().Values; values != "" {
+				detail += " with " + values
+			}
+			c.set.Unread = append(c.set.Unread, manifest.Unread{Position: d.Find(field), Cause: manifest.UnknownValue, Detail: detail})
+		}
+	}
+	return faults
 }
 
 func newReport(files *contents, items []*item) *Report {

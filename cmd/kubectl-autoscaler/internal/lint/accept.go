@@ -26,14 +26,14 @@ func (l *Linter) CountAcceptance(live *v1alpha1.AutoScaler, d *manifest.Document
 			return reason
 		}
 	}
-	return strings.TrimSpace(live.Annotations[v1alpha1.AcceptAnnotationPrefix+string(SetsReplicas)])
+	return strings.TrimSpace(live.Annotations[SetsReplicas.Annotation()])
 }
 
 func acceptance(d *manifest.Document, check Check) string {
 	if d == nil {
 		return ""
 	}
-	return strings.TrimSpace(textAt(d, "metadata", "annotations", v1alpha1.AcceptAnnotationPrefix+string(check)))
+	return strings.TrimSpace(textAt(d, "metadata", "annotations", check.Annotation()))
 }
 
 // CheckAnnotations returns a finding without a check for each annotation that fails to accept anything.

@@ -101,17 +101,16 @@ func (a *autoscaler) addHPAMetric(field string, m hpaMetric) {
 }
 
 func (a *autoscaler) readHPA() {
-	const annotation = "autoscaling.alpha.kubernetes.io/metrics"
 	metrics := fieldsAt[[]hpaMetric](a.Document, "spec", "metrics")
 	for i, m := range metrics {
 		a.addHPAMetric(fmt.Sprintf("spec.metrics[%d]", i), m)
 	}
 	var annotated []hpaMetric
 	if a.Object.GroupVersionKind().Version == "v1" {
-		_ = json.Unmarshal([]byte(textAt(a.Document, "metadata", "annotations", annotation)), &annotated) // the API server ignores an invalid one
+		_ = json.Unmarshal([]byte(textAt(a.Document, "metadata", "annotations", metricsAnnotation)), &annotated) // the API server ignores an invalid one
 	}
 	for _, m := range annotated {
-		a.addHPAMetric("metadata.annotations["+annotation+"]", m)
+		a.addHPAMetric("metadata.annotations["+metricsAnnotation+"]", m)
 	}
 	switch {
 	case fieldsAt[scalar](a.Document, "spec", "targetCPUUtilizationPercentage") != "":

@@ -3,6 +3,7 @@ package lint
 import (
 	"fmt"
 
+	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/manifest"
 )
 
@@ -28,10 +29,15 @@ const (
 	BlocksDrains Check = "blocks-drains"
 	// UnscopedQuery: a MetricProfile selects by the workload's name in all namespaces. Admission makes this check.
 	UnscopedQuery Check = "unscoped-query"
+	// InvalidValue: the cluster rejects a bound or a target of an HPA or a ScaledObject.
+	InvalidValue Check = "invalid-value"
 )
 
 // Checks lists all checks.
-var Checks = []Check{SetsReplicas, TwoOwners, WrongTarget, MissingTarget, MissingRequest, VPAConflict, BlocksDrains, UnscopedQuery}
+var Checks = []Check{SetsReplicas, TwoOwners, WrongTarget, MissingTarget, MissingRequest, VPAConflict, BlocksDrains, UnscopedQuery, InvalidValue}
+
+// Annotation returns the key of the annotation that accepts the check's findings.
+func (c Check) Annotation() string { return v1alpha1.AcceptAnnotationPrefix + string(c) }
 
 // Finding is one fault of one autoscaler.
 type Finding struct {
@@ -45,6 +51,8 @@ type Finding struct {
 	Related *manifest.Document
 	// Resources are those whose request Related lacks, for MissingRequest.
 	Resources []string
+	// IsError is true for a finding without a check if no cluster accepts its document.
+	IsError bool
 }
 
 // Sentence returns the finding for a reader who does not see its position.

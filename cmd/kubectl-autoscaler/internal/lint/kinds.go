@@ -3,6 +3,7 @@ package lint
 import (
 	"fmt"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -25,7 +26,7 @@ const (
 	roleLimitRange
 	// roleDeployer is an object of Argo CD or Flux that applies other objects.
 	roleDeployer
-	// roleMisspelled is a kind that its built-in group does not have.
+	// roleMisspelled is a kind that its well-known group does not have.
 	roleMisspelled
 )
 
@@ -62,24 +63,22 @@ func (o Options) roleOf(apiVersion, kind string) role {
 	if _, isEnabled := o.Kinds.Find(gk); isEnabled || apiVersion != "" && slices.Contains(workloadKinds, kind) {
 		return roleWorkload
 	}
-	if isMisspelled(kind, builtInKinds[gk.Group]) {
+	if isMisspelled(gk) {
 		return roleMisspelled
 	}
 	return roles[gk]
 }
 
-// builtInKinds has all the kinds of the groups of workloads and HPAs.
-var builtInKinds = map[string][]string{
+// groupKinds has all the kinds of the groups of workloads, HPAs and ScaledObjects.
+var groupKinds = map[string][]string{
 	appsGroup:     append([]string{daemonSetKind, "ControllerRevision"}, appsKinds...),
 	"autoscaling": {input.KindHPA, "Scale"},
+	"keda.sh":     {input.KindScaledObject, "ScaledJob", "TriggerAuthentication", "ClusterTriggerAuthentication"},
 }
 
-// kedaKinds are all the kinds of a ScaledObject's group.
-var kedaKinds = []string{input.KindScaledObject, "ScaledJob", "TriggerAuthentication", "ClusterTriggerAuthentication"}
-
-// isMisspelled takes the kinds of the object's group, or nil if they are unknown.
-func isMisspelled(kind string, kinds []string) bool {
-	return kinds != nil && kind != "" && !slices.Contains(kinds, strings.TrimSuffix(kind, "List"))
+func isMisspelled(gk schema.GroupKind) bool {
+	kinds := groupKinds[gk.Group]
+	return kinds != nil && gk.Kind != "" && !slices.Contains(kinds, strings.TrimSuffix(gk.Kind, "List"))
 }
 
 // MisspelledKinds has a message for each object that a search for autoscalers and their workloads misses because of its kind.
@@ -87,14 +86,10 @@ func MisspelledKinds(documents []*manifest.Document) []string {
 	var messages []string
 	for _, d := range documents {
 		kind := d.Object.GroupVersionKind()
-		kinds := builtInKinds[kind.Group]
-		if kind.Group == input.KindNamed(input.KindScaledObject).GroupKind().Group {
-			kinds = kedaKinds
-		}
-		if !isMisspelled(kind.Kind, kinds) {
+		if !isMisspelled(kind.GroupKind()) {
 			continue
 		}
-		message := fmt.Sprintf("%s: %s has no kind %q, so the object was skipped; its kinds are %s", d.Position, kind.GroupVersion(), kind.Kind, human.List(kinds, " and "))
+		message := fmt.Sprintf("%s: %s has no kind %q, so the object was skipped; its kinds are %s", d.Position, kind.GroupVersion(), kind.Kind, human.List(groupKinds[kind.Group], " and "))
 		if !slices.Contains(messages, message) { // overlays repeat their base
 			messages = append(messages, message)
 		}
@@ -102,14 +97,17 @@ func MisspelledKinds(documents []*manifest.Document) []string {
 	return messages
 }
 
+// kindPattern tells a kind from a variable.
+var kindPattern = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9 ]*$`)
+
 // CheckKind returns a finding without a check if a misspelled kind hides an object from the checks.
 func CheckKind(d *manifest.Document) []Finding {
 	kind := d.Object.GroupVersionKind()
 	if (Options{}).roleOf(d.Object.GetAPIVersion(), kind.Kind) != roleMisspelled {
 		return nil
 	}
-	message := fmt.Sprintf("%s has no kind %q, so the object was not checked; its kinds are %s", kind.GroupVersion(), kind.Kind, human.List(builtInKinds[kind.Group], " and "))
-	return []Finding{{Document: d, Field: "kind", Message: message}}
+	message := fmt.Sprintf("%s has no kind %q, so the object was not checked; its kinds are %s", kind.GroupVersion(), kind.Kind, human.List(groupKinds[kind.Group], " and "))
+	return []Finding{{Document: d, Field: "kind", Message: message, IsError: kindPattern.MatchString(kind.Kind)}}
 }
 
 // Reads reports whether the checks use objects of a kind.

@@ -18,6 +18,7 @@ import (
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/installation"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/kube"
+	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/lint"
 )
 
 const long = `Show the owner and the last writer of each workload's replica count. Contested workloads are
@@ -54,20 +55,21 @@ Write times come from the managedFields that own the count. The API server recor
 time for writes to the scale subresource (an HPA, kubectl scale). A reverted write is shown
 for 15 minutes, while it is in the AutoScaler's status.`
 
-const example = `  # This namespace
+const example = `  # Fail if an autoscaler in this namespace is contested or does not work
   kubectl autoscaler audit
 
-  # Everything, for a spreadsheet
-  kubectl autoscaler audit -A -o csv > replicas.csv
+  # Everything, for a spreadsheet, without failing on a finding
+  kubectl autoscaler audit -A --fail-on='' -o csv > replicas.csv
 
   # In a pipeline: fail if a workload has several owners, or none
   kubectl autoscaler audit -n production -l team=shop --fail-on contested,unowned
 
-  # Fail if any autoscaler is contested or does not work
-  kubectl autoscaler audit -A --fail-on contested,failing,missing-target
-
   # With only the role view, in a cluster that has KEDA or Datadog
-  kubectl autoscaler audit --skip-forbidden --fail-on contested,failing`
+  kubectl autoscaler audit --skip-forbidden`
+
+// defaultFailOn has what keeps a workload from being scaled by its own load. A healthy service has none of it, even
+// during a deploy.
+var defaultFailOn = []string{string(Contested), string(Failing), string(lint.MissingTarget), string(lint.UnscopedQuery)}
 
 type options struct {
 	kube          kube.Flags
@@ -98,7 +100,7 @@ func Command(streams cli.Streams) *cobra.Command {
 	flags.StringVarP(&o.output, "output", "o", "", "Output format: wide, json or csv. Defaults to a table.")
 	cli.OneFileVar(flags, &o.config, "config", "Helm values of the operator's chart, or its configuration file, for the enabled kinds and the replica managers. Defaults to Deployments and the built-in managers.")
 	flags.BoolVar(&o.noHeaders, "no-headers", false, "Do not print column headers.")
-	flags.StringSliceVar(&o.failOn, "fail-on", nil, "States and findings that cause exit status 1: "+strings.Join(failOnValues(), ", ")+".")
+	flags.StringSliceVar(&o.failOn, "fail-on", defaultFailOn, "States and findings that cause exit status 1, or '' to only report: "+strings.Join(failOnValues(), ", ")+".")
 	flags.BoolVar(&o.skipForbidden, "skip-forbidden", false, "Report other projects' replica managers that you may not list, such as ScaledObjects, as not checked instead of failing. Has no effect with --fail-on unowned.")
 	_ = c.RegisterFlagCompletionFunc("fail-on", completeFailOn) // fails only for an unknown flag
 	_ = c.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(outputs(), cobra.ShellCompDirectiveNoFileComp))

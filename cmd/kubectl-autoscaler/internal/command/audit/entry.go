@@ -82,7 +82,8 @@ type Binding struct {
 	AutoScaler string                     `json:"autoscaler"`
 	Phase      v1alpha1.ScaleBindingPhase `json:"phase"`
 	Epoch      int64                      `json:"epoch"`
-	// Guard is closed if the count is reserved for the AutoScaler. Protection then says what the API server enforces.
+	// Guard is closed if the count is reserved for the AutoScaler, unless nothing enforces that. Protection says what the
+	// API server enforces for a reserved count.
 	Guard      v1alpha1.GuardState `json:"guard"`
 	Protection guard.Protection    `json:"protection,omitzero"`
 	// Waiting is true if the AutoScaler waits for another manager to be deleted.

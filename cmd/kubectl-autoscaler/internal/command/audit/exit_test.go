@@ -87,3 +87,35 @@ func TestExitError(t *testing.T) {
 		})
 	}
 }
+
+func TestDefaultFailOn(t *testing.T) {
+	var (
+		web     = liveObject("apps/v1", "Deployment", "replicas: 2, template: {spec: {containers: [{name: app}]}}")
+		hpa     = liveObject("autoscaling/v2", "HorizontalPodAutoscaler", "scaleTargetRef: "+webRef)
+		failing = hpa + "status: {conditions: [{type: ScalingActive, status: 'False', reason: FailedGetResourceMetric}]}\n"
+	)
+	for name, tc := range map[string]struct {
+		objects []string
+		flags   []string
+		want    error
+	}{
+		"fails two HPAs on one workload":        {objects: []string{web, hpa, withMetadata(hpa, "name: second")}, want: cli.ErrFound},
+		"fails an HPA that cannot measure":      {objects: []string{web, failing}, want: cli.ErrFound},
+		"fails an HPA without a workload":       {objects: []string{hpa}, want: cli.ErrFound},
+		"passes a workload without autoscalers": {objects: []string{web}},
+		"passes other findings":                 {objects: []string{web, hpa}},
+		"yields to an empty list":               {objects: []string{web, failing}, flags: []string{"--fail-on="}},
+		"yields to another list":                {objects: []string{web, failing}, flags: []string{"--fail-on=pending"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			flags := Command(cli.Streams{}).Flags()
+			require.NoError(t, flags.Parse(tc.flags))
+			failOn, err := flags.GetStringSlice("fail-on")
+			require.NoError(t, err)
+
+			err = (&options{failOn: failOn}).exitError(&collector{}, audited(t, "", tc.objects...), nil)
+
+			assert.ErrorIs(t, err, tc.want)
+		})
+	}
+}

@@ -10,8 +10,8 @@ import (
 // Failing means that an autoscaler reports that it does not work, or has no operator. No manifest shows that.
 const Failing lint.Check = "failing"
 
-// checks never change the state of a workload.
-var checks = append([]lint.Check{Failing}, lint.Checks...)
+// checks never change the state of a workload. A cluster has no objects with values that it rejects.
+var checks = slices.DeleteFunc(append([]lint.Check{Failing}, lint.Checks...), func(c lint.Check) bool { return c == lint.InvalidValue })
 
 // Finding is a reason why the owner of a workload cannot do its job. Its JSON is stable.
 type Finding struct {

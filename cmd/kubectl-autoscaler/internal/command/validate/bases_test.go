@@ -66,7 +66,7 @@ func TestUncheckedBases(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			enter(t, tc.files)
-			code, report := reported(t, "", ".", "--checks-as-errors", "--warnings-as-errors")
+			code, report := reported(t, "", ".", "--warnings-as-errors")
 			assert.Equal(t, cli.ExitOK, code)
 			assert.Equal(t, tc.want, coverageOf(report))
 		})

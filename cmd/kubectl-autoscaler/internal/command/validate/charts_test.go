@@ -211,7 +211,7 @@ func TestRenderCharts(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile("packaged/Chart.yaml", []byte(chartNamed("all")), 0o600))
 
-	_, report := reported(t, "", ".", "--render-charts", "--exclude", "*excluded.yaml")
+	_, report := reported(t, "", ".", "--exclude", "*excluded.yaml")
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) { assert.Equal(t, tc.want, resultBelow(report, name+"/")) })
 	}
@@ -223,10 +223,43 @@ func TestRenderCharts(t *testing.T) {
 	})
 }
 
+func TestChartDefaults(t *testing.T) {
+	const otherValues = "if you never deploy the chart's defaults, --exclude the chart and pipe the output of your helm template command to -f -"
+	for _, format := range []string{"text", "json", "github", "sarif"} {
+		t.Run("are named with the ways out in "+format, func(t *testing.T) {
+			enter(t, webChart)
+			code, out, _ := run(t, "", ".", "-n", "shop", "-o", format)
+			assert.Equal(t, cli.ExitFound, code)
+			assert.Contains(t, out, "web/values.yaml")
+			assert.Contains(t, out, otherValues+", or accept the finding with the annotation accept.autoscale.example.com/sets-replicas: REASON")
+		})
+	}
+	t.Run("can be replaced by a piped rendering", func(t *testing.T) {
+		enter(t, webChart)
+		code, report := reported(t, joined(uncounted, webHPA), ".", "--exclude", "web", "-f", "-")
+		assert.Equal(t, cli.ExitOK, code)
+		assert.Equal(t, "1/1", coverageOf(report))
+	})
+	t.Run("can be accepted in the template", func(t *testing.T) {
+		enter(t, webChart, tree{appTemplate: withMetadata(counted, "name: {{ .Values.name }} , annotations: {accept.autoscale.example.com/sets-replicas: why}")})
+		code, report := reported(t, "", ".")
+		assert.Equal(t, cli.ExitOK, code)
+		assert.Len(t, report.Accepted, 1)
+	})
+	t.Run("are not blamed for a finding of other values", func(t *testing.T) {
+		enter(t, webChart, tree{"web/values.yaml": "name: web", "web/values-prod.yaml": "scaled: true"})
+		assert.Contains(t, linesOf(t, ".")[0], "(as rendered with web/values-prod.yaml)")
+	})
+	t.Run("offer no acceptance of an error", func(t *testing.T) {
+		enter(t, webChart, tree{appTemplate: withNameValue(edited(counted, "Deployment", "Deploymnt"))})
+		assert.Contains(t, linesOf(t, ".")[0], otherValues+")")
+	})
+}
+
 func TestChartOutput(t *testing.T) {
 	t.Run("has one error for a count in a loop, and each workload in JSON", func(t *testing.T) {
 		enter(t, webChart, tree{hpaTemplate: "", appTemplate: `{{ range list "a" "b" "c" }}` + edited(joined("\n", counted, webHPA), "web", "{{ . }} ") + "{{ end }}"})
-		args := []string{".", "--render-charts", "--checks-as-errors"}
+		args := []string{"."}
 		lines := linesOf(t, args...)
 		require.Len(t, lines, 2)
 		assert.Regexp(t, `app.yaml:7:3: error: Deployment default/a: .* also sets the count of Deployment default/b, Deployment default/c`, lines[0])
@@ -238,9 +271,9 @@ func TestChartOutput(t *testing.T) {
 		const values = "ci/hpa-values.yaml"
 		off := tree{"web/values.yaml": "name: web"}
 		enter(t, webChart, off)
-		assert.Contains(t, linesOf(t, ".", "--render-charts")[0], "turn it on in the chart's "+values)
+		assert.Contains(t, linesOf(t, ".")[0], "turn it on in the chart's "+values)
 		enter(t, webChart, off, tree{"web/" + values: "scaled: true"})
-		assert.Contains(t, linesOf(t, ".", "--render-charts")[0], "[sets-replicas]")
+		assert.Contains(t, linesOf(t, ".")[0], "[sets-replicas]")
 	})
 }
 
@@ -258,7 +291,7 @@ func TestChartLinks(t *testing.T) {
 	}
 	require.NoError(t, os.Symlink("../../../_shared.tpl", "given/inside/web/templates/_shared.tpl"))
 
-	_, report := reported(t, "", "given", "--render-charts")
+	_, report := reported(t, "", "given")
 	assert.Equal(t, countFault+"1/1", resultBelow(report, "given/inside/"))
 	require.Len(t, report.Unread, len(links))
 	for _, u := range report.Unread {
@@ -274,7 +307,7 @@ func TestChartLimits(t *testing.T) {
 		enter(t, below("a", webChart), below("b", webChart), below("c", webChart), tree{
 			"a/" + appTemplate: `{{ $s := "x" }}{{ range until 30 }}{{ $s = cat $s $s }}{{ end }}`, "b/" + appTemplate: `{{ repeat 100000 "x" }}`,
 		})
-		_, report := reported(t, "", ".", "--render-charts")
+		_, report := reported(t, "", ".")
 		require.Len(t, report.Unread, 2)
 		assert.Equal(t, "rendering needs more than 64 MiB of memory", report.Unread[0].Detail)
 		assert.Contains(t, report.Unread[1].Detail, "the output is larger")
@@ -284,7 +317,7 @@ func TestChartLimits(t *testing.T) {
 		chart.DefaultLimits = defaults
 		chart.DefaultLimits.CPU = 20 * time.Millisecond
 		enter(t, webChart, tree{appTemplate: endlessLoop})
-		assert.Contains(t, linesOf(t, ".", "--render-charts")[0], "1 chart that did not render: web/Chart.yaml (rendering takes more than 20ms of CPU time)")
+		assert.Contains(t, linesOf(t, ".")[0], "1 chart that did not render: web/Chart.yaml (rendering takes more than 20ms of CPU time)")
 	})
 	t.Run("leave the other values files checked or named", func(t *testing.T) {
 		chart.DefaultLimits = defaults
@@ -293,7 +326,7 @@ func TestChartLimits(t *testing.T) {
 			"web/templates/large.yaml": templateIf("not .Values.small", `{{ repeat 100000 "x" }}`),
 			"web/values-a.yaml":        "small: true", "web/values-b.yaml": "small: false", "web/values-c.yaml": "small: false",
 		})
-		code, report := reported(t, "", ".", "--render-charts", "--checks-as-errors")
+		code, report := reported(t, "", ".")
 		assert.Equal(t, cli.ExitFound, code)
 		require.Len(t, report.Unread, 3)
 		assert.Contains(t, report.Unread[1].Detail, "values-b.yaml: the output is larger")
@@ -302,7 +335,7 @@ func TestChartLimits(t *testing.T) {
 	t.Run("name a template that crashes the renderer", func(t *testing.T) {
 		chart.DefaultLimits = defaults
 		enter(t, webChart, tree{appTemplate: `{{ repeat 281000000000000 "x" }}`})
-		code, report := reported(t, "", ".", "--render-charts", "--checks-as-errors")
+		code, report := reported(t, "", ".")
 		assert.Equal(t, cli.ExitOK, code)
 		require.Len(t, report.Unread, 1)
 		assert.Contains(t, report.Unread[0].Detail, "the renderer crashed")
@@ -311,7 +344,7 @@ func TestChartLimits(t *testing.T) {
 		chart.DefaultLimits = defaults
 		chart.DefaultLimits.Timeout = time.Millisecond
 		enter(t, webChart, tree{appTemplate: endlessLoop})
-		code, _, errs := run(t, "", ".", "--render-charts")
+		code, _, errs := run(t, "", ".")
 		assert.Equal(t, cli.ExitError, code)
 		assert.Contains(t, errs, "Chart.yaml: the renderer did not finish within 1ms")
 	})
@@ -330,7 +363,7 @@ func BenchmarkCharts(b *testing.B) {
 			for b.Loop() {
 				var out strings.Builder
 				streams := cli.Streams{Out: &out, Err: io.Discard}
-				require.Equal(b, cli.ExitOK, cli.Execute(b.Context(), Command(streams), streams, []string{root, "-n", "shop", "--render-charts"}))
+				require.Equal(b, cli.ExitOK, cli.Execute(b.Context(), Command(streams), streams, []string{root, "-n", "shop"}))
 				require.Equal(b, charts, strings.Count(out.String(), "[missing-request]"))
 			}
 			b.ReportMetric(float64(b.Elapsed().Milliseconds())/float64(b.N*charts), "ms/chart")

@@ -29,7 +29,7 @@ The input is YAML or JSON from files, folders or standard input ("-"). A folder 
 as an argument is read with its subfolders. AutoScalers and MetricProfiles are checked against
 the CRDs and the operator's webhooks, as if they were created in order.
 
-Autoscalers of all three kinds also get these checks, which fail with --checks-as-errors:
+Autoscalers of all three kinds also get these checks:
 
   sets-replicas     the workload's manifest sets the replica count
   two-owners        two autoscalers scale one workload
@@ -39,23 +39,24 @@ Autoscalers of all three kinds also get these checks, which fail with --checks-a
   vpa-conflict      a VerticalPodAutoscaler changes that request
   blocks-drains     a PodDisruptionBudget allows no eviction at the minimum
   unscoped-query    a MetricProfile also reads workloads of the same name in other namespaces
+  invalid-value     the cluster rejects a bound or a target of an HPA or a ScaledObject
 
 To accept a finding, annotate its object with accept.autoscale.example.com/CHECK: REASON.
 
-Local kustomizations are rendered, and so are local Helm charts with --render-charts. Each
-rendering is checked on its own. Other files that are not manifests are skipped. The summary
-says how many autoscalers were checked against their workload, and what was not checked.
+Local kustomizations and Helm charts are rendered, and each rendering is checked on its own.
+Other files that are not manifests are skipped. The summary says how many autoscalers were
+checked against their workload, and what was not checked.
 
 A MetricProfile or workload that is missing from the files causes a note, not a failure.
 --complete treats it as nonexistent, and --server adds a server-side dry run. An HPA or a
 ScaledObject fails that only if an AutoScaler in the cluster holds its workload. With
 --server, pass only the manifests of that cluster.
 
-Exit status: 0 if nothing would be rejected, 1 if something would, 2 if a file cannot be read,
---server cannot connect or log in, or the command failed.`
+Exit status: 1 if a check has a finding or an object would be rejected, 2 if a file cannot be
+read, --server cannot connect or log in, or the command failed, and otherwise 0.`
 
 const examples = `  # Fail if any autoscaler in a repository has a fault
-  kubectl autoscaler validate . --render-charts --checks-as-errors
+  kubectl autoscaler validate .
 
   # A whole repository, with the values that the operator's chart is installed with
   kubectl autoscaler validate . --config platform/values.yaml --exclude testdata
@@ -116,11 +117,11 @@ func (o *options) flags(c *cobra.Command) {
 	o.Selector.AddFlag(f, "objects to report on")
 	cli.OneFileVar(f, &o.Config, "config", "Helm values of the operator's chart, or its configuration file, for the platform's limits, defaults, rules, endpoints, kinds and replica managers. Without it, the built-in limits and managers apply, and any endpoint or kind is accepted.")
 	f.BoolVar(&o.Complete, "complete", false, "Assume that only the given objects exist, so that a missing MetricProfile or workload is a warning.")
-	f.BoolVar(&o.RenderCharts, "render-charts", false, fmt.Sprintf("Render the Helm charts in the folders, with their default values and with each values file alongside them. Nothing is downloaded. A rendering may use %s of CPU time and %d MiB of memory.", chart.DefaultLimits.CPU, chart.DefaultLimits.Memory>>20))
+	f.BoolVar(&o.RenderCharts, "render-charts", true, fmt.Sprintf("Render the Helm charts in the folders, with their default values and with each values file alongside them. Nothing is downloaded. A rendering may use %s of CPU time and %d MiB of memory.", chart.DefaultLimits.CPU, chart.DefaultLimits.Memory>>20))
 	f.BoolVar(&o.showsSkipped, "show-skipped", false, "List all input that was skipped or not checked, instead of only counting it.")
 	f.BoolVar(&o.Server, "server", false, "Also run a server-side dry run of the autoscalers and MetricProfiles, except those of charts. Nothing is stored.")
 	f.BoolVar(&o.strict, "warnings-as-errors", false, "Exit with status 1 if there are warnings.")
-	f.BoolVar(&o.failsOnChecks, "checks-as-errors", false, "Exit with status 1 if a named check, such as sets-replicas, has a finding. Other notes and warnings still pass.")
+	f.BoolVar(&o.failsOnChecks, "checks-as-errors", true, "Exit with status 1 if a named check, such as sets-replicas, has a finding. Set it to false to only report those.")
 	f.StringVarP(&o.output, "output", "o", "text", "Output format: text, json, github (GitHub Actions annotations) or sarif (2.1.0).")
 	_ = c.MarkFlagFilename("filename", "yaml", "yml", "json")                                                           // the flag is there
 	_ = c.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(o.formats(), cobra.ShellCompDirectiveNoFileComp)) // likewise

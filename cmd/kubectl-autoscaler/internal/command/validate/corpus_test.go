@@ -119,7 +119,7 @@ func answer(t *testing.T, c *manifests.Case, config string) (int, []jsonFinding)
 	}
 	begins := strings.Count(in.String(), "\n") + 1
 	fmt.Fprintf(&in, "---\n%s", c.Object.Raw)
-	code, report := reported(t, in.String(), "-f", "-", "--complete", "--config", config)
+	code, report := reported(t, in.String(), "-f", "-", "--complete", "--checks-as-errors=false", "--config", config)
 	all := slices.DeleteFunc(report.Findings, func(f jsonFinding) bool {
 		operators := c.AsOperator && f.Rule == check.RuleSet
 		return f.Line < begins || operators

@@ -56,10 +56,10 @@ func TestCoverage(t *testing.T) {
 			tree{"a.yaml": webObject("helm.toolkit.fluxcd.io/v2", "HelmRelease"), "b.yaml": applicationWith("source: {chart: web}"), "c/kustomization.yaml": "helmCharts: [{name: web}]"},
 			"0/0, helm-release a.yaml, helm-release b.yaml, helm-release c/kustomization.yaml",
 		},
-		"values without a chart":    {tree{"on.yaml": "autoscaling:\n  # a comment\n  enabled: true", "off.yaml": "autoscaling: {enabled: false, maxReplicas: 9}"}, "0/0, values on.yaml"},
-		"a chart":                   {webChart, "0/0, chart web/Chart.yaml"},
-		"a chart with a dependency": {tree{"Chart.yaml": chartNamed("web", "{name: service}")}, "0/0, chart Chart.yaml"},
-		"a patch for a remote HPA":  {tree{"a/kustomization.yaml": remote + "patches: [{path: hpa.yaml}]", "a/hpa.yaml": webHPA}, "0/0, kustomization a/kustomization.yaml"},
+		"values without a chart":       {tree{"on.yaml": "autoscaling:\n  # a comment\n  enabled: true", "off.yaml": "autoscaling: {enabled: false, maxReplicas: 9}"}, "0/0, values on.yaml"},
+		"a chart that is not rendered": {webChart, "0/0, chart web/Chart.yaml"},
+		"a chart with a dependency":    {tree{"Chart.yaml": chartNamed("web", "{name: service}")}, "0/0, chart Chart.yaml"},
+		"a patch for a remote HPA":     {tree{"a/kustomization.yaml": remote + "patches: [{path: hpa.yaml}]", "a/hpa.yaml": webHPA}, "0/0, kustomization a/kustomization.yaml"},
 		"mere references": {
 			tree{
 				"README.md": webHPA, "old.yaml": "# " + edited(webHPA, "\n", "\n# "), "node_modules/a.js": webHPA, "excluded.tpl": webHPA,
@@ -73,21 +73,21 @@ func TestCoverage(t *testing.T) {
 	} {
 		t.Run("accounts for "+name, func(t *testing.T) {
 			enter(t, tc.files, tree{"other.yaml": "a: 1"})
-			code, report := reported(t, "", ".", "--checks-as-errors", "--exclude", "excluded.*")
+			code, report := reported(t, "", ".", "--render-charts=false", "--exclude", "excluded.*")
 			assert.Equal(t, cli.ExitOK, code)
 			assert.Equal(t, tc.want, coverageOf(report))
 		})
 	}
 	t.Run("takes one line for each cause, in every format", func(t *testing.T) {
 		enter(t, webChart, tree{"a.tpl": webHPA, "b.tpl": webHPA, "c.tpl": webHPA, "d.tpl": webHPA, "hpa.yaml": webHPA})
-		lines := linesOf(t, ".")
+		lines := linesOf(t, ".", "--render-charts=false")
 		require.Len(t, lines, 4)
 		assert.Contains(t, lines[0], "kubectl autoscaler audit")
-		assert.Equal(t, "not checked: 1 chart: web/Chart.yaml; add --render-charts", lines[1])
+		assert.Equal(t, "not checked: 1 chart: web/Chart.yaml; remove --render-charts=false", lines[1])
 		assert.Contains(t, lines[2], "a.tpl, b.tpl, c.tpl and 1 more")
 		assert.Contains(t, lines[3], "; 0 autoscalers checked against their workloads, 1 autoscaler, 1 chart and 4 files not checked")
 		for _, format := range []string{"github", "sarif"} {
-			assert.Contains(t, strings.Join(linesOf(t, ".", "-o", format), "\n"), lines[1])
+			assert.Contains(t, strings.Join(linesOf(t, ".", "--render-charts=false", "-o", format), "\n"), lines[1])
 		}
 	})
 	t.Run("lists other skipped input only on request", func(t *testing.T) {
@@ -165,12 +165,12 @@ func TestUnreadAdvice(t *testing.T) {
 	for _, field := range []string{"minAvailable", "maxUnavailable"} {
 		t.Run("notes a budget's "+field+" in quotes, and fails nothing", func(t *testing.T) {
 			enter(t, oneFile(webHPA, uncounted, budgetWith(field+`: "1"`)))
-			assert.Regexp(t, "note: .*spec."+field+": .*remove the quotes", linesOf(t, ".", "--checks-as-errors", "--warnings-as-errors")[0])
+			assert.Regexp(t, "note: .*spec."+field+": .*remove the quotes", linesOf(t, ".", "--warnings-as-errors")[0])
 		})
 	}
 	t.Run("notes a budget that cannot be decoded", func(t *testing.T) {
 		enter(t, oneFile(webHPA, uncounted, budgetWith("minAvailable: 0.5")))
-		assert.Regexp(t, "note: .*cannot be decoded, so the budget was not checked", linesOf(t, ".", "--checks-as-errors")[0])
+		assert.Regexp(t, "note: .*cannot be decoded, so the budget was not checked", linesOf(t, ".")[0])
 	})
 	t.Run("notes a budget for too many workloads", func(t *testing.T) {
 		objects := []string{webHPA, uncounted, budgetWith("maxUnavailable: 0")}
@@ -178,7 +178,7 @@ func TestUnreadAdvice(t *testing.T) {
 			objects = append(objects, edited(uncounted, "name: web", fmt.Sprint("name: web-", n)))
 		}
 		enter(t, oneFile(objects...))
-		assert.Regexp(t, "note: .*more than 100 workloads, so the budget was not checked", linesOf(t, ".", "--checks-as-errors")[0])
+		assert.Regexp(t, "note: .*more than 100 workloads, so the budget was not checked", linesOf(t, ".")[0])
 	})
 	t.Run("suggests audit for Terraform, and no flag that is already on", func(t *testing.T) {
 		enter(t, tree{"a/hpa.tf": `resource "kubernetes_horizontal_pod_autoscaler_v2" "web" {}`})
@@ -248,7 +248,7 @@ func TestLimitRanges(t *testing.T) {
 		enter(t, oneFile(inShop(webHPA), inShop(uncounted)), tree{
 			"other/kustomization.yaml": "resources: [all.yaml]\nnamespace: other", "other/all.yaml": joined(limitRange, budgetWith("minAvailable: 1")),
 		})
-		assert.Equal(t, 1, outcome{}.check(t, "--checks-as-errors").Rendered)
+		assert.Equal(t, 1, outcome{}.check(t).Rendered)
 	})
 	for name, tc := range map[string]struct {
 		workload, namespace string

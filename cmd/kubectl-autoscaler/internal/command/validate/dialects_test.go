@@ -30,7 +30,7 @@ func TestDialects(t *testing.T) {
 		t.Run("checks "+name+" without a warning", func(t *testing.T) {
 			enter(t, tc.files)
 			assert.Equal(t, tc.want, faultsIn(t, "."))
-			code, report := reported(t, "", ".", "--warnings-as-errors")
+			code, report := reported(t, "", ".", "--warnings-as-errors", "--checks-as-errors=false")
 			assert.Equal(t, cli.ExitOK, code, "%+v", report.Findings)
 		})
 	}

@@ -80,10 +80,10 @@ func baseOf(others tree, documents ...string) tree {
 	return others
 }
 
-// faultsIn returns the findings of the named checks, and asserts that they alone decide --checks-as-errors.
+// faultsIn returns the findings of the named checks, and asserts that they alone decide the exit status.
 func faultsIn(t *testing.T, args ...string) string {
 	t.Helper()
-	code, report := reported(t, "", append(args, "--checks-as-errors")...)
+	code, report := reported(t, "", args...)
 	var faults []string
 	for _, f := range report.Findings {
 		if f.Check != "" {
@@ -103,7 +103,7 @@ func TestOwnersFiles(t *testing.T) {
 	} {
 		t.Run(path, func(t *testing.T) {
 			assert.Equal(t, want, faultsIn(t, path))
-			code, report := reported(t, "", path, "--complete", "--warnings-as-errors")
+			code, report := reported(t, "", path, "--complete", "--warnings-as-errors", "--checks-as-errors=false")
 			assert.Equal(t, cli.ExitOK, code)
 			assert.Len(t, report.Findings, strings.Count(want, ":"))
 		})
@@ -266,9 +266,9 @@ func TestCountAdvice(t *testing.T) {
 
 func TestGitHubLevels(t *testing.T) {
 	for name, tc := range map[string]struct{ text, flag, want string }{
-		"a fault that fails the run is an error": {joined(counted, hpaWith()), "--checks-as-errors", "::error "},
-		"a fault that passes is a notice":        {joined(counted, hpaWith()), "--warnings-as-errors", "::notice "},
-		"a missing target stays a notice":        {webCPU, "--checks-as-errors", "::notice "},
+		"a fault that fails the run is an error": {joined(counted, hpaWith()), "--complete", "::error "},
+		"a fault that passes is a notice":        {joined(counted, hpaWith()), "--checks-as-errors=false", "::notice "},
+		"a missing target stays a notice":        {webCPU, "--checks-as-errors=true", "::notice "},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, out, _ := run(t, tc.text, "-", "-n", "shop", "-o", "github", tc.flag)
@@ -286,7 +286,6 @@ func TestStrictRunsStillPass(t *testing.T) {
 		"a broken budget":          {tree{"a.yaml": budgetWith("x: [")}, "this was skipped: invalid YAML"},
 		"a template of an HPA":     {tree{"a.yaml": hpaWith("minReplicas: {{ min }}")}, "this is a template"},
 		"a broken kustomization":   {baseOf(tree{"a/kustomization.yaml": onBase + "patchs: []"}, hpaWith(), uncounted), `unknown field "patchs"`},
-		"a misspelled kind":        {oneFile(edited(counted, "Deployment", "deployment")), `apps/v1 has no kind "deployment"`},
 		"a missing target":         {oneFile(hpaWith()), "is not among the given files"},
 		"a variable as the count":  {oneFile(deploymentWith("replicas: ${n:=2}")), "contains the variable ${n:=2}"},
 		"that under an AutoScaler": {oneFile(deploymentWith("replicas: ${n:=2}"), webCPU), "without dropping to 1 pod"},
@@ -299,12 +298,12 @@ func TestStrictRunsStillPass(t *testing.T) {
 	} {
 		t.Run("with "+name, func(t *testing.T) {
 			enter(t, tc.files)
-			outcome{cli.ExitOK, []string{tc.note}}.check(t, "--complete", "--warnings-as-errors")
+			outcome{cli.ExitOK, []string{tc.note}}.check(t, "--complete", "--warnings-as-errors", "--checks-as-errors=false")
 		})
 	}
-	t.Run("with a missing target and only --checks-as-errors", func(t *testing.T) {
+	t.Run("with a missing target and no flag", func(t *testing.T) {
 		enter(t, oneFile(webCPU))
-		outcome{cli.ExitOK, []string{"is not among the given files"}}.check(t, "--checks-as-errors")
+		outcome{cli.ExitOK, []string{"is not among the given files"}}.check(t)
 	})
 }
 
@@ -327,7 +326,7 @@ func TestAcceptance(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			enter(t, tc.files)
-			tc.check(t, "--checks-as-errors", "--warnings-as-errors")
+			tc.check(t, "--warnings-as-errors")
 		})
 	}
 	t.Run("is reported with its reason", func(t *testing.T) {
@@ -365,7 +364,7 @@ func BenchmarkChecks(b *testing.B) {
 			}
 			for b.Loop() {
 				streams := cli.Streams{In: strings.NewReader(text.String()), Out: io.Discard, Err: io.Discard}
-				require.Equal(b, cli.ExitFound, cli.Execute(b.Context(), Command(streams), streams, []string{"-", "-n", "shop", "--checks-as-errors"}))
+				require.Equal(b, cli.ExitFound, cli.Execute(b.Context(), Command(streams), streams, []string{"-", "-n", "shop"}))
 			}
 			b.ReportMetric(float64(b.Elapsed().Milliseconds())/float64(b.N*services), "ms/service")
 		})
@@ -392,6 +391,6 @@ func TestSchemaErrors(t *testing.T) {
 			"minReplicas: -1, maxReplicas: 0, pollIntervalSeconds: 1, claimPolicy: Never, podWarmupSeconds: -1}}"
 		enter(t, tree{"Chart.yaml": chartNamed("web"), "templates/web.yaml": "# {{ 1 }}\n" + invalid + "\n---\n" + webHPA})
 		assert.Regexp(t, `(?s)spec.claimPolicy:.*spec.maxReplicas:.*spec.minReplicas:.*spec.podWarmupSeconds:.*spec.pollIntervalSeconds:`,
-			strings.Join(linesOf(t, ".", "--render-charts"), "\n"))
+			strings.Join(linesOf(t, "."), "\n"))
 	})
 }

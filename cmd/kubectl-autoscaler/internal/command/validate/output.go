@@ -119,6 +119,7 @@ type jsonFinding struct {
 	Reason        string     `json:"reason,omitempty"`
 	Chart         string     `json:"chart,omitempty"`
 	Values        []string   `json:"values,omitempty"`
+	Hint          string     `json:"hint,omitempty"`
 	Fails         bool       `json:"fails,omitempty"`
 }
 
@@ -178,7 +179,7 @@ func toJSON(findings []check.Finding) []jsonFinding {
 		one := jsonFinding{
 			Level: f.Level, Rule: f.Rule, File: f.Position.File, Line: f.Position.Line, Column: f.Position.Column,
 			Object: f.Object, Field: f.Field, Message: f.Message, Kustomization: f.Kustomization, Check: f.Check, Reason: f.Reason,
-			Chart: f.Rendering.Chart, Values: f.Values,
+			Chart: f.Rendering.Chart, Values: f.Values, Hint: f.Hint,
 		}
 		if f.See != nil {
 			one.See = &jsonPosition{f.See.File, f.See.Line, f.See.Column}

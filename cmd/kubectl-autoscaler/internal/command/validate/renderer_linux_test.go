@@ -47,7 +47,7 @@ func TestRendererFailure(t *testing.T) {
 			sent := make(chan error, 1)
 			go func() { sent <- signalRenderer(t.Context(), signal) }()
 
-			code, _, errs := run(t, "", ".", "--render-charts")
+			code, _, errs := run(t, "", ".")
 
 			require.NoError(t, <-sent)
 			assert.Equal(t, cli.ExitError, code)
@@ -61,7 +61,7 @@ func TestRendererFailure(t *testing.T) {
 		require.NoError(t, os.Chmod(binary, 0o600))
 		t.Cleanup(func() { assert.NoError(t, os.Chmod(binary, 0o755)) })
 
-		code, _, errs := run(t, "", ".", "--render-charts")
+		code, _, errs := run(t, "", ".")
 
 		assert.Equal(t, cli.ExitError, code)
 		assert.Contains(t, errs, "web/Chart.yaml: start the renderer")

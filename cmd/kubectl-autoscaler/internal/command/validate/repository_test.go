@@ -125,7 +125,7 @@ func TestRepository(t *testing.T) {
 			tree{"staging/web.yaml": inShop(webCPU) + "---\n" + inShop(webDeployment), "prod/web.yaml": inShop(webHPA) + "---\n" + inShop(webDeployment)}, nil, outcome{},
 		},
 		"warns of a container without a request": {
-			tree{"web.yaml": webCPU + "---\n" + strings.Replace(webDeployment, "cpu: 1", "memory: 1e-2147483648", 1)}, nil, outcome{0, []string{"the pod template lacks a cpu request"}},
+			tree{"web.yaml": webCPU + "---\n" + strings.Replace(webDeployment, "cpu: 1", "memory: 1e-2147483648", 1)}, nil, outcome{cli.ExitFound, []string{"the pod template lacks a cpu request"}},
 		},
 		"keeps folders without a namespace apart": {tree{"a/web.yaml": webCPU, "b/hpa.yaml": webHPA, "c/web.yaml": webDeployment}, nil, outcome{}},
 		"finds a conflict between folders of one namespace": {

@@ -112,13 +112,13 @@ func TestTheGivenObjectsAreHeldAgainstEachOther(t *testing.T) {
 		"beside a ScaledObject that is registered no more": {"managers: []", []string{profile, deployment("web"), autoscaler("web", "web"), scaledObject}, cli.ExitOK, nil},
 		"a ScaledObject that cannot be read": {none, []string{profile, deployment("web"), autoscaler("web", "web"), strings.Replace(scaledObject, "{name: web}}", "5}", 1)}, cli.ExitOK,
 			[]string{"warning ScaledObject production/web: the object cannot be decoded"}},
-		"a Deployment that sets the count": {none, []string{profile, deployment("web", "replicas: 3"), autoscaler("web", "web")}, cli.ExitOK,
+		"a Deployment that sets the count": {none, []string{profile, deployment("web", "replicas: 3"), autoscaler("web", "web")}, cli.ExitFound,
 			[]string{`15 warning Deployment production/web: spec.replicas: AutoScaler "web" will own this count, but every apply requests 3 again; ` +
 				"to remove it without dropping to 1 pod, follow docs/tasks/remove-replicas.md in the autoscale-operator manual [17]"}},
-		"a Deployment that sets 0": {none, []string{profile, deployment("web", "replicas: 0"), autoscaler("web", "web")}, cli.ExitOK,
+		"a Deployment that sets 0": {none, []string{profile, deployment("web", "replicas: 0"), autoscaler("web", "web")}, cli.ExitFound,
 			[]string{"every apply requests 0 again, which stops the workload until someone scales it up", "is scaled to 0"}},
 		"a Deployment of a dry run may set it": {none, []string{profile, deployment("web", "replicas: 3"), autoscaler("web", "web", "dryRun: true")}, cli.ExitOK, nil},
-		"no Deployment":                        {none, []string{profile, autoscaler("web", "web")}, cli.ExitOK, []string{`Deployment "web" does not exist in namespace "production" yet`}},
+		"no Deployment":                        {none, []string{profile, autoscaler("web", "web")}, cli.ExitFound, []string{`Deployment "web" does not exist in namespace "production" yet`}},
 		"no profile":                           {none, []string{deployment("web"), autoscaler("web", "web")}, cli.ExitOK, []string{`MetricProfile "load" does not exist yet`}},
 		"a profile of another namespace": {none, []string{strings.Replace(profile, "[production]", "[staging]", 1), deployment("web"), autoscaler("web", "web")}, cli.ExitFound,
 			[]string{`spec.metrics[0].metricProfileRef: Forbidden: MetricProfile "load" does not allow namespace "production"`}},
@@ -201,7 +201,7 @@ func TestFC13_AnExtremeQuantityOfAnotherObjectIsNotRead(t *testing.T) {
 	const extreme = `"1e-2147483648"`
 	code, all := found(t, withConfig(t, ""), profile, autoscaler("web", "web"),
 		deployment("web", "replicas: 3")+"  paused: {resources: {requests: {cpu: "+extreme+"}}}\n")
-	assert.Equal(t, cli.ExitOK, code)
+	assert.Equal(t, cli.ExitFound, code)
 	require.Len(t, all, 1, "%v", all)
 	assert.Contains(t, all[0], `Deployment production/web: spec.replicas: AutoScaler "web" will own this count`)
 

@@ -26,7 +26,7 @@ type gapKind struct {
 var (
 	uncompared = gapKind{"", "autoscaler", " whose workload was not found", "check the name (--complete reports a missing workload as a fault); if it is right, pass the workload's manifest too, or " + runAudit}
 	gapKinds   = []gapKind{
-		{manifest.UnreadChart, "chart", "", "add --render-charts"},
+		{manifest.UnreadChart, "chart", "", "remove --render-charts=false"},
 		{manifest.ChartFails, "chart", " that did not render", fmt.Sprintf(pipeOutput, "your helm template command")},
 		{manifest.ChartLacksDependency, "chart", " with a missing dependency", "run helm dependency build first"},
 		{manifest.ChartAutoscalerOff, "chart", " with an autoscaler that no values file turns on", "if you use it, turn it on in the chart's ci/hpa-values.yaml"},
@@ -37,6 +37,7 @@ var (
 		{manifest.UnreadBase, "base", " with an autoscaler that no overlay keeps", "if you deploy the base itself, check it in a run of its own"},
 		{manifest.UnreadValues, "file", " with autoscaling settings for a chart or an operator", runAudit},
 		{manifest.UnreadFile, "file", " with an autoscaler that cannot be read", "correct it, " + fmt.Sprintf(pipeOutput, "the tool that renders it") + ", or " + runAudit},
+		{manifest.UnknownValue, "value", " left blank or given as a variable", fmt.Sprintf(pipeOutput, "the tool that fills it in")},
 		{manifest.UnreadPath, "path", " that could not be searched", "if it has no manifests, leave it out with --exclude"},
 	}
 )
@@ -47,9 +48,9 @@ type gap struct {
 	items []manifest.Unread
 }
 
-// distinct returns the first item of each thing that the noun counts. A file may have several objects or releases.
+// distinct returns the first item of each thing that the noun counts. A file may have several objects, releases or values.
 func (g gap) distinct() []manifest.Unread {
-	if g.gapKind == uncompared || g.cause == manifest.UnreadRelease || g.cause == manifest.NotOnServer {
+	if g.gapKind == uncompared || slices.Contains([]manifest.Cause{manifest.UnreadRelease, manifest.NotOnServer, manifest.UnknownValue}, g.cause) {
 		return g.items
 	}
 	seen := map[string]bool{}

@@ -52,7 +52,7 @@ func TestWorkloadKinds(t *testing.T) {
 		"even then, a DaemonSet is rejected":   {nil, []string{scaler("web", "apiVersion: apps/v1, kind: DaemonSet")}, cli.ExitFound, []string{"error .*has no replica count"}},
 		"and so is a misspelled kind":          {nil, []string{scaler("web", "kind: deployment")}, cli.ExitFound, []string{"error .*kind: Deployment"}},
 		"a Deployment is not the StatefulSet of its name": {
-			configured, []string{object(deploymentKind, "replicas: 3"), scaler("web", statefulSet)}, cli.ExitOK,
+			configured, []string{object(deploymentKind, "replicas: 3"), scaler("web", statefulSet)}, cli.ExitFound,
 			[]string{`note .*StatefulSet "web" is not among the given files`},
 		},
 		"the two have separate owners": {
@@ -66,15 +66,15 @@ func TestWorkloadKinds(t *testing.T) {
 			[]string{`error .*HorizontalPodAutoscaler "web" already scales StatefulSet "web"`},
 		},
 		"admission sees the pod template and the volumes": {
-			configured, []string{object(statefulSet, "template: {spec: {containers: [{name: app}]}}, persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}"), scaler("web", statefulSet)}, cli.ExitOK,
+			configured, []string{object(statefulSet, "template: {spec: {containers: [{name: app}]}}, persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}"), scaler("web", statefulSet)}, cli.ExitFound,
 			[]string{"warning .*request", "warning .*deletes volumes"},
 		},
-		"an empty count is 1, and does not fail a strict run": {
-			[]string{"--warnings-as-errors"}, []string{object(deploymentKind, "replicas: null, "+requests), scaler("web", deploymentKind)}, cli.ExitOK,
+		"an empty count is 1, and is no warning": {
+			[]string{"--warnings-as-errors", "--checks-as-errors=false"}, []string{object(deploymentKind, "replicas: null, "+requests), scaler("web", deploymentKind)}, cli.ExitOK,
 			[]string{"note Deployment .*an empty value counts as 1, so every apply"},
 		},
 		"a count is found at the kind's own path": {
-			configured, []string{object(cache, "size: 3, template: small"), scaler("web", cache)}, cli.ExitOK, []string{`warning Cache production/web: .*AutoScaler "web" will own this count`},
+			configured, []string{object(cache, "size: 3, template: small"), scaler("web", cache)}, cli.ExitFound, []string{`warning Cache production/web: .*AutoScaler "web" will own this count`},
 		},
 		"a custom resource without a count is a note": {configured, []string{object(cache, ""), scaler("web", cache)}, cli.ExitOK, []string{"note Cache .*spec.size is not set"}},
 		"a Rollout is both a workload and a manager": {

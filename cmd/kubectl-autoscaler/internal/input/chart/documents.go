@@ -75,6 +75,11 @@ func (c *chart) adopt(d *manifest.Document, t Template, values string) {
 	}
 }
 
+// HasOnlyDefaults reports whether a rendering uses no values but the chart's own.
+func HasOnlyDefaults(r manifest.Rendering) bool {
+	return r.Values == filepath.Join(r.Chart, defaultsFile)
+}
+
 // identities recognizes an object in another rendering by its name or, because values often change the names, by its
 // place among the objects of its template and kind.
 type identities map[slot]string

@@ -46,6 +46,8 @@ const (
 	ChartNotOnServer Cause = "chart-server"
 	// NotOnServer: the object was read, but could not be checked against the cluster.
 	NotOnServer Cause = "server"
+	// UnknownValue: it is a bound or a target that is blank or a variable.
+	UnknownValue Cause = "unknown-value"
 	// UnreadPath: it cannot be opened, is a packaged chart, or is a link to a folder outside the given paths.
 	UnreadPath Cause = "path"
 )
