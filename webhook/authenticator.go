@@ -2,14 +2,21 @@ package webhook
 
 import (
 	"context"
+	"crypto/sha256"
 	"crypto/subtle"
+	"encoding/hex"
+	"fmt"
 	"net/http"
 	"net/url"
+	"slices"
+	"strings"
 
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
+
+	"example.com/platform/autoscale-operator/internal/httplimit"
 )
 
 // maxRequests is how many requests are read at the same time.
@@ -39,9 +46,7 @@ func (a *Authenticator) Handler(next http.Handler) http.Handler {
 			http.NotFound(w, r)
 			return
 		}
-		if keep, ok := r.Context().Value(keepConnection{}).(func()); ok {
-			keep()
-		}
+		httplimit.MarkAuthenticated(r)
 		select {
 		case a.requests <- struct{}{}:
 			defer func() { <-a.requests }()
@@ -63,7 +68,9 @@ func (a *Authenticator) isRegistered(ctx context.Context, path string) bool {
 		}
 	}
 	matches := func(c *admissionv1.WebhookClientConfig) bool {
-		return subtle.ConstantTimeCompare([]byte(path), []byte(pathOf(c))) == 1
+		return slices.ContainsFunc(acceptedPaths(pathOf(c)), func(accepted string) bool {
+			return subtle.ConstantTimeCompare([]byte(path), []byte(accepted)) == 1
+		})
 	}
 	for i := range validating.Webhooks {
 		if matches(&validating.Webhooks[i].ClientConfig) {
@@ -76,6 +83,17 @@ func (a *Authenticator) isRegistered(ctx context.Context, path string) bool {
 		}
 	}
 	return false
+}
+
+// acceptedPaths adds the form of the defaulter's path that has a hash of the secret, as the chart computes it.
+// A rollback can remove that form from the configuration while requests for it are under way.
+func acceptedPaths(registered string) []string {
+	prefix, isDefaulter := strings.CutSuffix(registered, DefaulterPath)
+	if !isDefaulter {
+		return []string{registered}
+	}
+	hash := sha256.Sum256([]byte(strings.TrimPrefix(prefix, "/")))
+	return []string{registered, fmt.Sprintf("/%.50s%s", hex.EncodeToString(hash[:]), DefaulterPath)}
 }
 
 func pathOf(c *admissionv1.WebhookClientConfig) string {

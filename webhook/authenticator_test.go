@@ -61,6 +61,26 @@ func TestNothingIsReadOfARequestForAnotherPath(t *testing.T) {
 	}
 }
 
+func TestHashOfTheSecret(t *testing.T) {
+	const hash = "/2bb80d537b1da3e38bd30361aa855686bde0eacd7162fef6a2" // The SHA-256 of "secret" begins like this.
+	at := func(path string) admissionv1.WebhookClientConfig {
+		return admissionv1.WebhookClientConfig{Service: &admissionv1.ServiceReference{Path: new("/secret" + path)}}
+	}
+	own := metav1.ObjectMeta{Name: "own"}
+	a := NewAuthenticator(fake.NewClientBuilder().WithObjects(
+		&admissionv1.MutatingWebhookConfiguration{ObjectMeta: own, Webhooks: []admissionv1.MutatingWebhook{{ClientConfig: at(DefaulterPath)}}},
+		&admissionv1.ValidatingWebhookConfiguration{ObjectMeta: own, Webhooks: []admissionv1.ValidatingWebhook{{ClientConfig: at(AutoScalerPath)}}},
+	).Build(), own.Name, false)
+
+	t.Run("reaches the defaulter even after a rollback has removed it", func(t *testing.T) {
+		assert.True(t, a.isRegistered(t.Context(), hash+DefaulterPath))
+	})
+	t.Run("reaches no other webhook", func(t *testing.T) {
+		assert.False(t, a.isRegistered(t.Context(), hash+AutoScalerPath))
+		assert.False(t, a.isRegistered(t.Context(), hash+MetricProfilePath))
+	})
+}
+
 func TestBodiesAreBounded(t *testing.T) {
 	server := httptest.NewServer(authenticated(t, false))
 	defer server.Close()

@@ -5,20 +5,14 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
-	"net"
 	"net/http"
 	"sync/atomic"
-	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/healthz"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	ctrlwebhook "sigs.k8s.io/controller-runtime/pkg/webhook"
-)
 
-const (
-	maxHeaderBytes     = 16 << 10
-	maxUnauthenticated = 512
-	readTimeout        = 5 * time.Second
+	"example.com/platform/autoscale-operator/internal/httplimit"
 )
 
 // server replaces the HTTP server of controller-runtime, whose limits cannot be set.
@@ -27,9 +21,6 @@ type server struct {
 	port         int
 	configureTLS func(*tls.Config)
 	listening    atomic.Bool
-	// unauthenticated is a ring of the newest connections.
-	unauthenticated [maxUnauthenticated]atomic.Pointer[tls.Conn]
-	accepted        atomic.Uint64
 }
 
 // NewServer returns a webhook server that bounds the memory which unauthenticated clients can use.
@@ -37,7 +28,7 @@ func NewServer(port int, configureTLS func(*tls.Config)) ctrlwebhook.Server {
 	return &server{Server: ctrlwebhook.NewServer(ctrlwebhook.Options{}), port: port, configureTLS: configureTLS}
 }
 
-// Start serves HTTP/1.1 only, because a connection of HTTP/2 can buffer megabytes.
+// Start serves until the context ends.
 func (s *server) Start(ctx context.Context) error {
 	config := &tls.Config{MinVersion: tls.VersionTLS12}
 	s.configureTLS(config)
@@ -46,10 +37,7 @@ func (s *server) Start(ctx context.Context) error {
 		return err
 	}
 	s.listening.Store(true)
-	return (&manager.Server{Name: "webhooks", Listener: listener, Server: &http.Server{
-		Handler: s.WebhookMux(), ConnContext: s.track,
-		MaxHeaderBytes: maxHeaderBytes, ReadTimeout: readTimeout, IdleTimeout: 90 * time.Second,
-	}}).Start(ctx)
+	return (&manager.Server{Name: "webhooks", Listener: listener, Server: httplimit.NewServer(s.WebhookMux())}).Start(ctx)
 }
 
 // StartedChecker fails until the port is open.
@@ -60,18 +48,4 @@ func (s *server) StartedChecker() healthz.Checker {
 		}
 		return nil
 	}
-}
-
-// keepConnection is the context key of a function that marks a connection as authenticated.
-type keepConnection struct{}
-
-// track closes the oldest unauthenticated connection for a new one. Refusing the new one instead
-// would lock the API server out.
-func (s *server) track(ctx context.Context, c net.Conn) context.Context {
-	conn, _ := c.(*tls.Conn)
-	slot := &s.unauthenticated[s.accepted.Add(1)%maxUnauthenticated]
-	if oldest := slot.Swap(conn); oldest != nil {
-		_ = oldest.NetConn().Close() // closing TLS can block
-	}
-	return context.WithValue(ctx, keepConnection{}, func() { slot.CompareAndSwap(conn, nil) })
 }

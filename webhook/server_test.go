@@ -15,6 +15,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"example.com/platform/autoscale-operator/internal/httplimit"
 )
 
 // startServer returns a function that opens a connection.
@@ -50,13 +52,13 @@ func post(t *testing.T, conn net.Conn, path string) (status int) {
 
 func requireClosed(t *testing.T, conn net.Conn) {
 	t.Helper()
-	require.NoError(t, conn.SetReadDeadline(time.Now().Add(3*readTimeout)))
+	require.NoError(t, conn.SetReadDeadline(time.Now().Add(3*httplimit.ReadTimeout)))
 	_, err := io.Copy(io.Discard, conn)
 	require.NotErrorIs(t, err, os.ErrDeadlineExceeded)
 }
 
 func TestServerBoundsHeaders(t *testing.T) {
-	assert.Equal(t, http.StatusRequestHeaderFieldsTooLarge, post(t, startServer(t)(), "/"+strings.Repeat("x", 2*maxHeaderBytes)))
+	assert.Equal(t, http.StatusRequestHeaderFieldsTooLarge, post(t, startServer(t)(), "/"+strings.Repeat("x", 2*httplimit.MaxHeaderBytes)))
 }
 
 func TestServerClosesConnectionsWhoseBodyNeverComes(t *testing.T) {
@@ -77,7 +79,7 @@ func TestServerBoundsConnectionsWithoutLockingOutTheAPIServer(t *testing.T) {
 	apiServer, oldest := dial(), dial()
 	require.Equal(t, http.StatusOK, post(t, apiServer, secretPath))
 	require.Equal(t, http.StatusNotFound, post(t, oldest, "/guess"+AutoScalerPath))
-	for range maxUnauthenticated {
+	for range httplimit.MaxUnauthenticated {
 		post(t, dial(), "/")
 	}
 	requireClosed(t, oldest)

@@ -45,12 +45,6 @@ func (p *operator) useCertificate(config *tls.Config) {
 	config.GetCertificate = p.certificate.GetCertificate
 }
 
-// metricsTLS offers HTTP/1.1 only. A scrape gains nothing from HTTP/2, whose code a client would reach before authentication.
-func (p *operator) metricsTLS(config *tls.Config) {
-	p.useCertificate(config)
-	config.NextProtos = []string{"http/1.1"}
-}
-
 // webhookTLS verifies client certificates. webhook.Authenticator refuses requests without one.
 func (p *operator) webhookTLS(ca *x509.CertPool) func(*tls.Config) {
 	return func(config *tls.Config) {

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"crypto/tls"
 	"crypto/x509"
 	"net/http"
 
@@ -26,7 +25,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 	"sigs.k8s.io/controller-runtime/pkg/leaderelection"
-	"sigs.k8s.io/controller-runtime/pkg/metrics/filters"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
@@ -128,8 +126,8 @@ func (p *operator) managerOptions(clientCA *x509.CertPool, leader *lease) ctrl.O
 	return ctrl.Options{
 		Scheme:                              newScheme(),
 		Cache:                               cached,
-		Metrics:                             p.metricsOptions(),
-		HealthProbeBindAddress:              "0", // see probes
+		Metrics:                             metricsserver.Options{BindAddress: "0"}, // see addMetrics
+		HealthProbeBindAddress:              "0",                                     // see probes
 		WebhookServer:                       webhook.NewServer(o.webhookPort, p.webhookTLS(clientCA)),
 		LeaderElection:                      o.leaderElect,
 		LeaderElectionID:                    controller.FieldManager,
@@ -140,14 +138,4 @@ func (p *operator) managerOptions(clientCA *x509.CertPool, leader *lease) ctrl.O
 		RetryPeriod:                         new(retryPeriod),
 		GracefulShutdownTimeout:             &o.gracefulShutdown,
 	}
-}
-
-func (p *operator) metricsOptions() metricsserver.Options {
-	options := metricsserver.Options{BindAddress: p.options.metricsAddress}
-	if p.options.metricsSecure {
-		options.SecureServing = true
-		options.FilterProvider = filters.WithAuthenticationAndAuthorization
-		options.TLSOpts = []func(*tls.Config){p.metricsTLS}
-	}
-	return options
 }

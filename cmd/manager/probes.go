@@ -8,10 +8,11 @@ import (
 	"net/http"
 	"strings"
 	"sync"
-	"time"
 
 	"github.com/go-logr/logr"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
+
+	"example.com/platform/autoscale-operator/internal/httplimit"
 )
 
 // probes serve /healthz and /readyz. controller-runtime's /readyz does not show the errors.
@@ -53,10 +54,7 @@ func (p *operator) addProbes(ctx context.Context) error {
 	mux := http.NewServeMux()
 	mux.Handle("/readyz", p.probes)
 	mux.HandleFunc("/healthz", func(w http.ResponseWriter, _ *http.Request) { fmt.Fprintln(w, "ok") })
-	return p.mgr.Add(&manager.Server{
-		Name: "probes", Listener: listener,
-		Server: &http.Server{Handler: mux, MaxHeaderBytes: 16 << 10, ReadTimeout: 10 * time.Second, IdleTimeout: time.Minute},
-	})
+	return p.mgr.Add(&manager.Server{Name: "probes", Listener: listener, Server: httplimit.NewServer(mux)})
 }
 
 // drain makes the replica not ready until it ends.

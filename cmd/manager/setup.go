@@ -60,7 +60,7 @@ func run(signal context.Context, o *options) error {
 		return err
 	}
 	p.addWebhooks()
-	if err := errors.Join(p.addReconcilers(source), p.addCertificate(ctx), p.addInstallCheck(), p.addSelfChecks(), p.addProbes(ctx)); err != nil {
+	if err := errors.Join(p.addReconcilers(source), p.addCertificate(ctx), p.addInstallCheck(), p.addSelfChecks(), p.addMetrics(ctx), p.addProbes(ctx)); err != nil {
 		return err
 	}
 	return p.mgr.Start(ctx)

@@ -24,6 +24,9 @@ type Replica struct {
 	probes string
 }
 
+// ProbeAddress returns the host and port of /healthz and /readyz.
+func (o *Replica) ProbeAddress() string { return o.probes }
+
 // OperatorOptions describe a replica of the operator.
 type OperatorOptions struct {
 	// Config is its configuration file.

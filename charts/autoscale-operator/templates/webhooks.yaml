@@ -40,7 +40,7 @@ webhooks:
   admissionReviewVersions: [v1]
   timeoutSeconds: {{ .Values.webhook.timeoutSeconds }}
 # Puts back the stored defaults that an unchanged manifest leaves out, and gets the updates that only pause.
-# It fails open, so that kubectl replace and pausing work while the operator is down.
+# It fails open, so that kubectl replace and pausing work while the operator is down, and no error quotes its path.
 - name: stored-defaults.autoscalers.autoscale.example.com
   {{- include "autoscale-operator.namespaceSelector" . | nindent 2 }}
   clientConfig:

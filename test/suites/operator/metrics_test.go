@@ -4,7 +4,6 @@ package operator
 
 import (
 	"crypto/tls"
-	"crypto/x509"
 	"fmt"
 	"io"
 	"net/http"
@@ -24,13 +23,8 @@ import (
 func TestMetricsAreForThoseWhoMayGetThem(t *testing.T) {
 	address := env.FreeAddress(t)
 	c, _ := startOperator(t, "", "--metrics-bind-address="+address, "--metrics-secure=true")
-	serving, err := tls.LoadX509KeyPair(c.WebhookCertDir+"/tls.crt", c.WebhookCertDir+"/tls.key")
-	require.NoError(t, err)
-	ca, err := x509.ParseCertificate(serving.Certificate[1])
-	require.NoError(t, err)
-	roots := x509.NewCertPool()
-	roots.AddCert(ca)
-	scraper := &http.Client{Transport: &http.Transport{ForceAttemptHTTP2: true, TLSClientConfig: &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS12}}}
+	serving, trust := c.servingCertificate()
+	scraper := &http.Client{Transport: &http.Transport{ForceAttemptHTTP2: true, TLSClientConfig: trust}}
 	scrape := func(token string) (int, string) {
 		request, err := http.NewRequestWithContext(t.Context(), http.MethodGet, "https://"+address+"/metrics", http.NoBody)
 		require.NoError(t, err)
@@ -79,4 +73,18 @@ func TestMetricsAreForThoseWhoMayGetThem(t *testing.T) {
 	assert.Equal(t, http.StatusOK, code)
 	assert.Contains(t, text, "\nautoscale_leader ")
 	assert.Contains(t, text, fmt.Sprintf("\nautoscale_serving_certificate_not_after_timestamp_seconds %g\n", float64(serving.Leaf.NotAfter.Unix())))
+
+	t.Run("keeps the connection of an authorized scraper when the port is full", func(t *testing.T) {
+		_, trust := c.servingCertificate()
+		conn, err := tls.Dial("tcp", address, trust)
+		require.NoError(t, err)
+		defer conn.Close()
+		require.Equal(t, http.StatusOK, statusOn(t, conn, "/metrics", "Bearer "+prometheus))
+		fillPort(t, address)
+		// The server accepts connections in order, so it has seen all the others by then.
+		newest, err := tls.Dial("tcp", address, trust)
+		require.NoError(t, err)
+		defer newest.Close()
+		assert.Equal(t, http.StatusOK, statusOn(t, conn, "/metrics", "Bearer "+prometheus))
+	})
 }

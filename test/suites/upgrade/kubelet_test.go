@@ -75,6 +75,9 @@ func (k *kubelet) sync(ctx context.Context) error {
 		return k.removePod()
 	}
 	d := &operators.Items[0]
+	if d.Spec.Paused {
+		return nil
+	}
 	if !equality.Semantic.DeepEqual(k.template, d.Spec.Template) {
 		if err := k.replacePod(ctx, d); err != nil {
 			return err
