@@ -39,7 +39,7 @@ var (
 	rejectedCron     = &difference{"A cron trigger has no `timezone`, or `desiredReplicas: 0`", "KEDA rejects trigger"}
 	idleAboveZero    = &difference{"`idleReplicaCount` is above 0", "an idle workload always has 0 replicas"}
 	initialCooldown  = &difference{"A new autoscaler finds no work", "A new AutoScaler waits for its cooldown"}
-	loweringFallback = &difference{"`fallback` is below the count", "KEDA also lowers the count|behavior currentReplicasIfLower is not translated"}
+	loweringFallback = &difference{"`fallback` is below the count", "KEDA also lowers the count|With fallback.replicas: 0, KEDA scales|behavior currentReplicasIfLower is not translated"}
 	lateFallback     = &difference{"`fallback` has a low `failureThreshold`", "KEDA falls back about"}
 	partialFallback  = &difference{"One of several triggers fails, with a `fallback`", "KEDA applies its fallback when one trigger fails"}
 	formulaFallback  = &difference{"A formula has `??` for a trigger that fails", "behavior scalingModifiers is not translated"}
