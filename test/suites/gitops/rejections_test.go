@@ -172,6 +172,10 @@ func rollBackWhileStrangerWaits(s *service) {
 	first.rollback = true
 
 	s.deployPastStranger(first)
+	if !s.tool.heals {
+		// Helm compares with the failed rollback, and so no longer knows of this one.
+		s.shell(s.TempDir(), "kubectl -n production delete autoscaler renamed")
+	}
 
 	s.assertScales()
 }
