@@ -59,8 +59,12 @@ func (w *subject) object(kind objectKind, name, target string) *unstructured.Uns
 
 // try writes such an object as a dry run.
 func (w *subject) try(v verb, kind objectKind, object *unstructured.Unstructured) response {
+	return w.tryAs("kubectl", v, kind, object)
+}
+
+func (w *subject) tryAs(fieldManager string, v verb, kind objectKind, object *unstructured.Unstructured) response {
 	w.sentKind = object.GetKind()
-	r := w.send(&call{verb: v, kind: kind.Kind, object: object, fieldManager: "kubectl", user: w.user, groups: w.groups, dryRun: true})
+	r := w.send(&call{verb: v, kind: kind.Kind, object: object, fieldManager: fieldManager, user: w.user, groups: w.groups, dryRun: true})
 	r.object = nil
 	return r
 }
@@ -74,6 +78,13 @@ func creation(kind objectKind, name string) request {
 }
 
 func createHPA(name string) request { return creation(hpaV2, name) }
+
+// kubectlAutoscale creates an HPA as that command does, which falls back to v1 if v2 is rejected.
+func kubectlAutoscale(kind objectKind, name string) request {
+	return request{name: fmt.Sprintf("kubectl autoscale with the %s %s", kind, name), tools: []tool{clientSide}, send: func(w *subject) response {
+		return w.tryAs("kubectl-autoscale", create, kind, w.object(kind, name, "web"))
+	}}
+}
 
 // edit changes an object that already exists for a target. Its name is "web", because a server reads no other.
 func edit(v verb, kind objectKind, target, what string, change func(*subject, *unstructured.Unstructured)) request {
