@@ -262,8 +262,9 @@ func TestADeployOfZeroAfterAWake(t *testing.T) {
 	woken := func(t *testing.T) *harness {
 		t.Helper()
 		h := idleWorker(t)
-		h.edit(requireOneReplica)
 		h.requireWakes("web")
+		h.edit(requireOneReplica)
+		h.poll()
 		return h
 	}
 	t.Run("keeps the count even before the guard has heard of the wake", func(t *testing.T) {
@@ -288,8 +289,9 @@ func TestADeployOfZeroAfterAWake(t *testing.T) {
 		h.mustApply(0, asArgoCD...)
 		h.restart()
 		h.poll()
+		require.Equal(t, int32(1), h.replicas(), "a wake to the minimum comes first")
+		h.next()
 		require.Equal(t, int32(3), h.replicas())
-		h.poll()
 		h.mustApply(0, asArgoCD...)
 		h.requireStaysStopped()
 	})
