@@ -89,9 +89,8 @@ var exemptions = map[string][]string{
 		"if that fails, try again in a minute",
 		"to take over when it is gone",
 	},
-	"a manifest sets neither a workload's status nor its field managers": {
+	"a manifest does not set a workload's status": {
 		"a rollout that is waiting for new pods",
-		"Terraform writes %s",
 	},
 	"a warning alongside a rejection, which a case cannot expect": {"must not have a percent sign"},
 	"only for a request that is broken, or larger than 1 MiB": {

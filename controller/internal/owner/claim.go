@@ -105,8 +105,7 @@ func (o *Owner) recordBeforeConfirming(ctx context.Context, f *count.Facts, z bi
 	b := f.Claim.Binding
 	addsMark := (z.Stopped && !b.Spec.Stopped) || (z.Idle && !b.Spec.Idle)
 	if addsMark && !b.Confirmed(f.Target.UID) {
-		err := o.Arbiter.Managers.FindLive(ctx, b.Namespace, string(f.Target.Key))
-		if errors.As(err, new(*binding.ManagerError)) { // Confirm reports a failed lookup.
+		if err := o.Arbiter.Managers.FindLive(ctx, b.Namespace, string(f.Target.Key)); err != nil {
 			return err
 		}
 	}

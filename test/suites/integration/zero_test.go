@@ -245,14 +245,14 @@ func TestIdleWorkload(t *testing.T) {
 		h.scaleAs(0, controller.FieldManager)
 		h.requireWakes("web")
 	})
-	t.Run("counts as stopped after more than an hour without an owner", func(t *testing.T) {
+	t.Run("counts as stopped after more than an hour without an owner, if the next one has a minimum above 0", func(t *testing.T) {
 		h := idleWorker(t)
 		h.setPaused(true)
 		const absence = time.Hour + 5*time.Minute
 		h.advance(-absence) // admission dates the next claim by the real clock
 		h.remove("web")
 		h.advance(absence)
-		h.create(h.queueWorker("web").Obj())
+		h.create(h.autoscaler().Obj())
 		h.requireStaysStopped()
 	})
 }
@@ -320,12 +320,13 @@ func TestStoppedWorkload(t *testing.T) {
 		h.scaleByHand(0)
 		h.requireStaysStopped()
 	})
-	t.Run("is never started if it was woken and then stopped by hand while an HPA was back", func(t *testing.T) {
+	t.Run("is never started for a minimum above 0 if it was woken and then stopped by hand while an HPA was back", func(t *testing.T) {
 		h := idleWorker(t)
 		h.whileAnHPAIsBack(func() {
 			h.scaleByHand(2)
 			h.next()
 			h.scaleByHand(0)
+			h.edit(requireOneReplica) // With a minimum of 0, this 0 could be the HPA's own.
 		})
 		h.requireStaysStopped()
 	})
