@@ -40,7 +40,8 @@ func TestPipeline(t *testing.T) {
 	t.Run("the hook leaves out what Git ignores, unless it is tracked", func(t *testing.T) {
 		output, err := shell.Type(t.Context(), `(faults="$PWD/my apps/faults.yaml" && cd '`+t.TempDir()+`' && git init -q && mkdir out sub &&
 			printf '/out\n/*.yaml\n' >.gitignore && for file in out/a.yaml '[a] *.yaml' '[.yaml' b.yaml; do echo '{apiVersion: autoscale.example.com/v1alpha1, kind: AutoScaler}' >"$file"; done &&
-			cp "$faults" sub/b.yaml && "$REPO/hack/validate.sh" . && git add -f out/a.yaml && ! "$REPO/hack/validate.sh" .)`)
+			cp "$faults" sub/b.yaml && "$REPO/hack/validate.sh" . --checks-as-errors=false &&
+			git add -f out/a.yaml && ! "$REPO/hack/validate.sh" . --checks-as-errors=false)`)
 		require.NoError(t, err, output)
 		assert.Contains(t, output, "sub/b.yaml:6:3")
 		assert.Contains(t, output, "out/a.yaml:1")

@@ -177,9 +177,9 @@ func TestAuditAfterDeploy(t *testing.T) {
 			s.awaitHPA(tc.awaited)
 
 			oldHPA := s.backdated(time.Now(), "creationTimestamp")
-			assert.Equal(t, tc.code, s.plugin(reader, "audit", "--fail-on=failing", oldHPA).code)
+			assert.Equal(t, tc.code, s.plugin(reader, "audit", oldHPA).code)
 			oldDeploy := s.backdated(time.Now().Add(time.Hour), "creationTimestamp", "lastUpdateTime", "time")
-			assert.Equal(t, 1, s.plugin(reader, "audit", "--fail-on=failing", oldDeploy).code, "long after the deploy")
+			assert.Equal(t, 1, s.plugin(reader, "audit", oldDeploy).code, "long after the deploy")
 		})
 	}
 
@@ -224,7 +224,7 @@ func TestAuditAfterDeploy(t *testing.T) {
 			s.awaitHPA(notScraped)
 
 			oldHistory := s.backdated(past, "creationTimestamp", "lastTransitionTime", "lastUpdateTime", "lastScaleTime", "time")
-			assert.Equal(t, tc.code, s.plugin(reader, "audit", "--fail-on=failing", oldHistory).code)
+			assert.Equal(t, tc.code, s.plugin(reader, "audit", oldHistory).code)
 		})
 	}
 }

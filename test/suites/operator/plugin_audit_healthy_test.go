@@ -11,12 +11,14 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/test/env"
 	"example.com/platform/autoscale-operator/test/env/builders"
 )
 
 func TestPlainAuditOfHealthyNamespace(t *testing.T) {
 	t.Parallel()
-	c := newCluster(t, sharedEnv)
+	// The HPA controller would fail for lack of a metrics API. TestAuditAfterDeploy has both.
+	c := newCluster(t, env.New(t, env.Own(), env.Operator(), env.Guard()))
 	admin := c.userWith("admin", "* *.*")
 	const tenant = "tenant"
 	named := metav1.ObjectMeta{Namespace: c.namespace, Name: tenant}

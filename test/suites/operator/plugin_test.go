@@ -238,7 +238,7 @@ func TestValidateAsksTheServerAndStoresNothing(t *testing.T) {
 	}{
 		"without the server":           {"reader", named("second"), false, 0, []string{`MetricProfile "` + c.profile() + `" is not among the given files`}, nil},
 		"a Deployment that is held":    {"applier", named("second"), true, 1, []string{object + "second: " + taken}, nil},
-		"a manifest that stops it":     {"reader", stopManifest, true, 0, []string{`AutoScaler "web" in the cluster owns this count`, "which stops the workload"}, nil},
+		"a manifest that stops it":     {"reader", stopManifest, true, 1, []string{`AutoScaler "web" in the cluster owns this count`, "which stops the workload"}, nil},
 		"that, and no right to list":   {"creator", stopManifest, true, 0, []string{"whether an AutoScaler owns this count is unknown"}, nil},
 		"a generated name":             {"applier", strings.Replace(named("second"), "name: second", "generateName: second-", 1), true, 1, []string{taken}, nil},
 		"a profile that is new":        {"applier", freshManifest, true, 0, []string{`the cluster has no MetricProfile "fresh" yet; it is among the given files, and must be applied first`}, nil},
