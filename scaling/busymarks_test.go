@@ -1,7 +1,6 @@
 package scaling_test
 
 import (
-	"strings"
 	"testing"
 	"time"
 
@@ -91,17 +90,17 @@ func TestBusyWaitWithoutMarks(t *testing.T) {
 		})
 	}
 	for name, tc := range map[string]struct {
-		revisions string
+		revisions []string
 		want      int32
 	}{
-		"goes on during a rollout":                          {"old old new", 3},
-		"ends if only another revision has a pod to remove": {"old new new", 2},
+		"goes on during a rollout":                          {[]string{"old", "old", "new"}, 3},
+		"ends if only another revision has a pod to remove": {[]string{"old", "new", "new"}, 2},
 	} {
 		t.Run(name, func(t *testing.T) {
 			l := newPool(3)
 			var jobs scaling.Sample
 			l.pods, jobs = pool(scaling.OrderUnmarkedRevisions, "1 0 0")
-			for i, revision := range strings.Fields(tc.revisions) {
+			for i, revision := range tc.revisions {
 				l.pods.Pods[i].Controller = revision
 			}
 			l.run(0, busyWait+poll, valid(200), jobs)

@@ -61,6 +61,11 @@ func (e *Endpoint) SetBasicAuth(user *url.Userinfo) {
 	}
 }
 
+// SetBearerToken sets a token that is not read from a file.
+func (e *Endpoint) SetBearerToken(token string) {
+	e.HTTPClientConfig.BearerToken = config.Secret(token)
+}
+
 // AddHeader adds a header to each request.
 func (e *Endpoint) AddHeader(name, value string) {
 	if e.HTTPClientConfig.HTTPHeaders == nil {

@@ -92,6 +92,8 @@ func TestTheExamplesInTheDocsAreValid(t *testing.T) {
 }
 
 func TestEveryFieldIsInTheDocs(t *testing.T) {
+	// These remain only for stored objects, so only the API reference has them.
+	withoutEffect := map[string]bool{"startIdle": true, "ignoreManifestZero": true}
 	for file, of := range map[string]reflect.Type{
 		"../../docs/reference/metricprofile.md": reflect.TypeFor[v1alpha1.MetricProfileSpec](),
 		"../../docs/tasks/surges.md":            reflect.TypeFor[v1alpha1.Schedule](),
@@ -101,7 +103,8 @@ func TestEveryFieldIsInTheDocs(t *testing.T) {
 		require.NoError(t, err)
 		for field := range of.Fields() {
 			name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
-			assert.True(t, strings.Contains(string(text), "`"+name+"`") || strings.Contains(string(text), "`"+name+": "), "%s does not describe %s", file, name)
+			isDescribed := strings.Contains(string(text), "`"+name+"`") || strings.Contains(string(text), "`"+name+": ")
+			assert.Equal(t, !withoutEffect[name], isDescribed, "whether %s describes %s", file, name)
 		}
 	}
 }

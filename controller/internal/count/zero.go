@@ -78,7 +78,7 @@ func (f *Facts) WhoseZero(before stored.Record) ZeroKind {
 	return zeroFacts{
 		recordedIdle:    b.Idle || lost && before.Idle,
 		recordedStopped: b.Stopped || lost && heldBefore && before.Stopped,
-		pausedAtZero:    f.Claim.PausedPredecessor && f.Claim.Inherited == 0 && (b.Pending || before.Yielded),
+		pausedAtZero:    f.followsPauseAtZero(&before),
 		wasRunning:      b.Guarded == t.UID || heldBefore && ptr.Deref(before.Replicas, 0) > 0,
 		timedPause:      before.InTimedPause,
 		fromUpdate:      t.Object.SetByUpdate(),
@@ -87,6 +87,12 @@ func (f *Facts) WhoseZero(before stored.Record) ZeroKind {
 		takeover:        isFirst || before.Yielded,
 		scalesToZero:    a.Spec.MinReplicas == 0,
 	}.kind()
+}
+
+// followsPauseAtZero reports whether this is the takeover from a replica manager that was paused at 0.
+func (f *Facts) followsPauseAtZero(before *stored.Record) bool {
+	isTakeover := before.Binding.Pending || before.Yielded
+	return isTakeover && f.Claim.PausedPredecessor && f.Claim.Inherited == 0
 }
 
 // IsStopped reports whether a person has stopped the workload of a binding whose owner is gone.

@@ -21,7 +21,7 @@ func TestExceptionsNameTheirSteps(t *testing.T) {
 			line = strings.TrimSpace(line)
 			if words, isStep := strings.CutPrefix(line, "# step: "); isStep {
 				step = words
-				assert.True(t, strings.Contains(steps, step), "%s: this version's upgrade steps do not say %q", path, step)
+				assert.Contains(t, steps, step, "%s quotes a step that this version does not have", path)
 			} else if line != "" && !strings.HasPrefix(line, "#") {
 				assert.NotEmpty(t, step, `%s: put a line "# step: WORDS OF THE CHANGELOG" above %q`, path, line)
 			}

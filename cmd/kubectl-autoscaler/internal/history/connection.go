@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/prometheus/common/config"
 	"github.com/spf13/pflag"
 
 	"example.com/platform/autoscale-operator/cmd/internal/yamlinput"
@@ -107,7 +106,8 @@ func (f *Connection) useFiles(endpoint *prometheus.Endpoint) error {
 		if err != nil {
 			return fmt.Errorf("--prometheus-token-file: %w", err)
 		}
-		settings.BearerTokenFile, settings.BearerToken = file, config.Secret(text)
+		settings.BearerTokenFile = file
+		endpoint.SetBearerToken(text)
 	}
 	if f.caFile != "" {
 		file, text, err := fileOrText(f.caFile)

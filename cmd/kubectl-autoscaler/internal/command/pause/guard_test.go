@@ -17,9 +17,9 @@ func TestLoweringWarning(t *testing.T) {
 		isOld    bool
 		want     string
 	}{
-		"names the version that keeps a count":          {replicas: 6, isOld: true, want: "only on Kubernetes 1.36 or later"},
-		"is empty at 0":                                 {isOld: true, want: "^$"},
-		"is empty at 1, which only a stop could lower":  {replicas: 1, want: "^$"},
+		"names the version that keeps a count":         {replicas: 6, isOld: true, want: "only on Kubernetes 1.36 or later"},
+		"is empty at 0":                                {isOld: true, want: "^$"},
+		"is empty at 1, which only a stop could lower": {replicas: 1, want: "^$"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			mapper := meta.NewDefaultRESTMapper(nil)
