@@ -17,10 +17,6 @@ import (
 	"example.com/platform/autoscale-operator/controller/internal/sampling"
 )
 
-// FieldManager is the operator's name in managedFields. It tells our changes of a replica
-// count from those of others.
-const FieldManager = binding.FieldManager
-
 // GuardReconciler lists the closed ScaleBindings of each namespace in its ScaleGuards.
 type GuardReconciler = guardindex.Reconciler
 

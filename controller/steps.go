@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/controller/internal/apierror"
 	"example.com/platform/autoscale-operator/controller/internal/busy"
 	"example.com/platform/autoscale-operator/controller/internal/count"
@@ -157,7 +158,7 @@ func (r *Reconciler) report(ctx context.Context, s *count.State, o *status.Outco
 		return nil
 	}
 	patch := client.MergeFromWithOptions(a, client.MergeFromWithOptimisticLock{})
-	if err := r.Client.Status().Patch(ctx, next.DeepCopy(), patch, client.FieldOwner(FieldManager)); err != nil {
+	if err := r.Client.Status().Patch(ctx, next.DeepCopy(), patch, client.FieldOwner(binding.FieldManager)); err != nil {
 		// The API server refuses every write to an object that does not decode. Events are
 		// then the only way to say so.
 		if !apierrors.IsInvalid(err) || a.DecodeError == "" {

@@ -18,8 +18,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
+	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/certs"
-	"example.com/platform/autoscale-operator/controller"
 )
 
 // addCertificate watches the serving certificate on every replica.
@@ -31,7 +31,7 @@ func (p *operator) addCertificate(ctx context.Context) error {
 	p.certificate = &certs.Watcher{
 		Reader: p.mgr.GetAPIReader(), Clock: clock.RealClock{},
 		Secret: client.ObjectKey{Namespace: p.options.namespace, Name: p.options.certSecret}, Certificate: p.options.certificate,
-		Recorder: events.NewRecorder(p.mgr.GetScheme(), corev1.EventSource{Component: controller.FieldManager}),
+		Recorder: events.NewRecorder(p.mgr.GetScheme(), corev1.EventSource{Component: binding.FieldManager}),
 		Pod: &corev1.ObjectReference{
 			APIVersion: "v1", Kind: "Pod", Namespace: p.options.namespace,
 			Name: cmp.Or(os.Getenv("POD_NAME"), hostname), UID: types.UID(os.Getenv("POD_UID")),

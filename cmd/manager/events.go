@@ -9,7 +9,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/tools/events"
 
-	"example.com/platform/autoscale-operator/controller"
+	"example.com/platform/autoscale-operator/binding"
 )
 
 // newEventRecorder replaces the manager's recorder, whose sink cannot be wrapped. It runs until the process ends, so
@@ -19,7 +19,7 @@ func (p *operator) newEventRecorder() (events.EventRecorder, error) {
 	if err := broadcaster.StartRecordingToSinkWithContext(context.Background()); err != nil {
 		return nil, err
 	}
-	return broadcaster.NewRecorder(p.mgr.GetScheme(), controller.FieldManager), nil
+	return broadcaster.NewRecorder(p.mgr.GetScheme(), binding.FieldManager), nil
 }
 
 // eventSink drops the events of a deleted namespace. client-go would log an error for each of them.

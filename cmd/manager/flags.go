@@ -15,7 +15,7 @@ import (
 	clientconfig "sigs.k8s.io/controller-runtime/pkg/client/config"
 	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 
-	"example.com/platform/autoscale-operator/controller"
+	"example.com/platform/autoscale-operator/binding"
 )
 
 // options of the command line.
@@ -57,7 +57,7 @@ func parseOptions(args []string) (*options, error) {
 }
 
 func (o *options) flags() *flag.FlagSet {
-	f := flag.NewFlagSet(controller.FieldManager, flag.ContinueOnError)
+	f := flag.NewFlagSet(binding.FieldManager, flag.ContinueOnError)
 	f.SetOutput(io.Discard) // the caller prints errors
 	f.StringVar(&o.config, "config", "/etc/autoscale-operator/config.yaml", "path of the configuration file; see docs/reference/configuration.md")
 	f.StringVar(&o.namespace, "namespace", os.Getenv("POD_NAMESPACE"), "the operator's own namespace, which contains its lease and its certificate; defaults to $POD_NAMESPACE")
@@ -69,7 +69,7 @@ func (o *options) flags() *flag.FlagSet {
 	f.BoolVar(&o.metricsSecure, "metrics-secure", true, "serve metrics over HTTPS with the webhooks' certificate, and only to accounts that are authorized to get /metrics")
 	f.StringVar(&o.probeAddress, "health-probe-bind-address", ":8081", "address on which to serve /healthz and /readyz")
 	f.IntVar(&o.webhookPort, "webhook-port", 9443, "port on which to serve the admission webhooks")
-	f.StringVar(&o.webhookConfigurations, "webhook-configurations", controller.FieldManager, "name of the operator's ValidatingWebhookConfiguration and MutatingWebhookConfiguration; only the paths in them are served")
+	f.StringVar(&o.webhookConfigurations, "webhook-configurations", binding.FieldManager, "name of the operator's ValidatingWebhookConfiguration and MutatingWebhookConfiguration; only the paths in them are served")
 	f.StringVar(&o.webhookClientCA, "webhook-client-ca", "", "file with the CA of the API server's client certificate; if set, webhook requests must present such a certificate")
 	f.StringVar(&o.certSecret, "cert-secret", "autoscale-operator-serving-cert", "name of the Secret in the operator's namespace that contains the serving certificate: tls.crt, tls.key and, optionally, ca.crt")
 	f.StringVar(&o.certificate, "certificate", "", "name of the cert-manager Certificate for --cert-secret; its conditions are reported while the Secret has no valid certificate")
@@ -90,7 +90,7 @@ func usage() string {
 	var text strings.Builder
 	f := (&options{}).flags()
 	f.SetOutput(&text)
-	fmt.Fprintf(&text, "Usage of %s:\n", controller.FieldManager)
+	fmt.Fprintf(&text, "Usage of %s:\n", binding.FieldManager)
 	f.PrintDefaults()
 	return text.String()
 }

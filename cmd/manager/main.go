@@ -14,8 +14,8 @@ import (
 	"k8s.io/klog/v2"
 	ctrl "sigs.k8s.io/controller-runtime"
 
+	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/cmd/internal/release"
-	"example.com/platform/autoscale-operator/controller"
 )
 
 // version is a variable so that a build can override it: -ldflags=-X=main.version=v1.2.3-rc.1.
@@ -26,7 +26,7 @@ func main() { os.Exit(execute(os.Args[1:], os.Stdout, os.Stderr)) }
 // execute prints an error as the last line, because that is what a container's status shows.
 func execute(args []string, stdout, stderr io.Writer) int {
 	if err := command(args, stdout); err != nil {
-		fmt.Fprintf(stderr, "%s: %s\n", controller.FieldManager, singleLine(err))
+		fmt.Fprintf(stderr, "%s: %s\n", binding.FieldManager, singleLine(err))
 		return 1
 	}
 	return 0
@@ -44,7 +44,7 @@ func command(args []string, stdout io.Writer) error {
 	case err != nil:
 		return err
 	case o.version:
-		fmt.Fprintln(stdout, controller.FieldManager, version)
+		fmt.Fprintln(stdout, binding.FieldManager, version)
 		return nil
 	}
 	if err := limitMemory(os.Getenv, debug.SetMemoryLimit); err != nil {

@@ -31,7 +31,6 @@ import (
 	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/cmd/internal/config"
-	"example.com/platform/autoscale-operator/controller"
 	"example.com/platform/autoscale-operator/internal/wiring"
 	"example.com/platform/autoscale-operator/webhook"
 	"example.com/platform/autoscale-operator/webhook/rules"
@@ -50,7 +49,7 @@ func newScheme() *runtime.Scheme {
 
 func newOperator(restConfig *rest.Config, o *options, cfg *config.Config) (*operator, error) {
 	restConfig.QPS = -1 // the API server's priority and fairness limits the load
-	restConfig.UserAgent = controller.FieldManager
+	restConfig.UserAgent = binding.FieldManager
 	p := &operator{options: o, config: cfg, probes: &probes{log: ctrl.Log.WithName("readiness")}, caches: &caches{namespaces: o.watchNamespaces}}
 	p.caches.namespaceExists = func(ctx context.Context, namespace string) bool {
 		err := p.mgr.GetAPIReader().Get(ctx, client.ObjectKey{Name: namespace}, &corev1.Namespace{})
@@ -69,7 +68,7 @@ func newOperator(restConfig *rest.Config, o *options, cfg *config.Config) (*oper
 	}
 	// The lock records its events through the manager, so it is created after that.
 	leader.Interface, err = leaderelection.NewResourceLock(rest.CopyConfig(restConfig), p.mgr, leaderelection.Options{
-		LeaderElection: o.leaderElect, LeaderElectionID: controller.FieldManager, LeaderElectionNamespace: o.namespace, RenewDeadline: renewDeadline,
+		LeaderElection: o.leaderElect, LeaderElectionID: binding.FieldManager, LeaderElectionNamespace: o.namespace, RenewDeadline: renewDeadline,
 	})
 	if err != nil {
 		return nil, err
@@ -130,7 +129,7 @@ func (p *operator) managerOptions(clientCA *x509.CertPool, leader *lease) ctrl.O
 		HealthProbeBindAddress:              "0",                                     // see probes
 		WebhookServer:                       webhook.NewServer(o.webhookPort, p.webhookTLS(clientCA)),
 		LeaderElection:                      o.leaderElect,
-		LeaderElectionID:                    controller.FieldManager,
+		LeaderElectionID:                    binding.FieldManager,
 		LeaderElectionResourceLockInterface: leader,
 		LeaderElectionReleaseOnCancel:       true,
 		LeaseDuration:                       new(leaseDuration),

@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
+	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/certs"
 	"example.com/platform/autoscale-operator/cmd/internal/config"
 	"example.com/platform/autoscale-operator/controller"
@@ -86,7 +87,7 @@ func drainThenStop(signal context.Context, clk clock.Clock, delay time.Duration,
 func (p *operator) addWebhooks() {
 	autoscalers := &webhook.AutoScalerValidator{
 		Cached: p.core.Workloads, Live: p.mgr.GetAPIReader(), Kinds: p.config.Kinds(), Arbiter: p.core.Arbiter, Managers: p.core.Managers,
-		Limits: p.config.Limits, MetricsAPIs: p.config.MetricsAPIs, Defaults: p.config.Defaults.Defaults, Rules: p.rules, FieldManager: controller.FieldManager,
+		Limits: p.config.Limits, MetricsAPIs: p.config.MetricsAPIs, Defaults: p.config.Defaults.Defaults, Rules: p.rules, FieldManager: binding.FieldManager,
 		Namespaces: p.options.watchNamespaces, MarkPods: p.config.MarkPods,
 		Vertical: &webhook.VerticalAutoscalers{API: p.clientset.RESTClient(), Access: p.clientset.AuthorizationV1().SubjectAccessReviews()},
 		Stalls:   webhook.NewStallBreaker(p.clientset.RESTClient(), clock.RealClock{}),

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"example.com/platform/autoscale-operator/controller"
+	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/test/demo/console"
 	"example.com/platform/autoscale-operator/test/env/process"
 )
@@ -248,8 +248,8 @@ func history(_ context.Context, d *demo) error {
 	const beforeHandover = 2 // The demo creates the Deployment, and scales it once.
 	for i, c := range changes {
 		console.Say(c.String())
-		if i >= beforeHandover && !strings.HasPrefix(c.manager, controller.FieldManager) {
-			err = errors.Join(err, fmt.Errorf("\nexpected: only %s changes the count\nseen:     %s", controller.FieldManager, c))
+		if i >= beforeHandover && !strings.HasPrefix(c.manager, binding.FieldManager) {
+			err = errors.Join(err, fmt.Errorf("\nexpected: only %s changes the count\nseen:     %s", binding.FieldManager, c))
 		}
 	}
 	if err == nil {

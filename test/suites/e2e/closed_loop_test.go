@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/controller"
+	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/scaling"
 	"example.com/platform/autoscale-operator/test/env/builders"
 )
@@ -66,7 +66,7 @@ func (w *testEnv) closedLoop() {
 	}
 	for _, c := range w.recorder.since(shop, service, time.Time{}) {
 		if c.from != 0 {
-			assert.Equal(w, controller.FieldManager, c.by, "only the operator may change replicas")
+			assert.Equal(w, binding.FieldManager, c.by, "only the operator may change replicas")
 		}
 	}
 }

@@ -21,7 +21,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/controller"
+	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/test/env/binaries"
 )
 
@@ -72,7 +72,7 @@ func TestCPU(t *testing.T) {
 	require.NotEmpty(t, changes)
 	for _, c := range changes {
 		w.report("- %d to %d replicas, %s after the handover", c.from, c.to, c.seen.Sub(handedOver).Round(time.Second))
-		assert.Equal(t, controller.FieldManager, c.by)
+		assert.Equal(t, binding.FieldManager, c.by)
 		assert.LessOrEqual(t, c.to, highCPU.most)
 	}
 }

@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/controller"
+	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/test/env/builders"
 )
 
@@ -154,7 +154,7 @@ func (w *testEnv) apiServerOutage() {
 	downtime := w.restartAPIServer()
 	up := time.Now()
 	w.eventually("the lease to be renewed", timeout, func(ctx context.Context) error {
-		lease, err := w.clientset.CoordinationV1().Leases(systemNamespace).Get(ctx, controller.FieldManager, metav1.GetOptions{})
+		lease, err := w.clientset.CoordinationV1().Leases(systemNamespace).Get(ctx, binding.FieldManager, metav1.GetOptions{})
 		if err == nil && (lease.Spec.RenewTime == nil || lease.Spec.RenewTime.Before(&metav1.MicroTime{Time: up})) {
 			err = fmt.Errorf("last renewed at %v", lease.Spec.RenewTime)
 		}

@@ -17,7 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/controller"
+	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/test/env/binaries"
 	"example.com/platform/autoscale-operator/test/env/builders"
 )
@@ -100,7 +100,7 @@ func (w *testEnv) waitForOperator() {
 }
 
 func (w *testEnv) lease(ctx context.Context) (*coordinationv1.Lease, error) {
-	return w.clientset.CoordinationV1().Leases(systemNamespace).Get(ctx, controller.FieldManager, metav1.GetOptions{})
+	return w.clientset.CoordinationV1().Leases(systemNamespace).Get(ctx, binding.FieldManager, metav1.GetOptions{})
 }
 
 // leaderSince returns when the leader acquired the lease.

@@ -17,8 +17,8 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/binding/workload"
-	"example.com/platform/autoscale-operator/controller"
 	"example.com/platform/autoscale-operator/test/env/builders"
 )
 
@@ -241,7 +241,7 @@ func (h *harness) updateAs(manager string, change func(d *appsv1.Deployment)) {
 
 // The operator scales from 2 to 9 and dies before it records that. Then others write.
 func TestManagedFieldsTellAnUnrecordedWriteOfOursFromThoseOfOthers(t *testing.T) {
-	const ours, argo = controller.FieldManager + " Update scale", "argocd-controller"
+	const ours, argo = binding.FieldManager + " Update scale", "argocd-controller"
 	force := []string{"--server-side", "--force-conflicts"}
 	for name, tc := range map[string]struct {
 		others func(h *harness)
@@ -255,16 +255,16 @@ func TestManagedFieldsTellAnUnrecordedWriteOfOursFromThoseOfOthers(t *testing.T)
 		"another manager scales":               {func(h *harness) { h.scaleAs(5, argo) }, []string{argo + " Update scale"}, false, new(argo)},
 		"another manager scales to our count":  {func(h *harness) { h.scaleAs(9, argo) }, []string{ours}, true, nil},
 		"another manager scales back":          {func(h *harness) { h.scaleAs(2, argo) }, []string{argo + " Update scale"}, false, nil},
-		"another manager scales before us":     {func(h *harness) { h.scaleAs(5, argo); h.scaleAs(9, controller.FieldManager) }, []string{ours}, true, nil},
+		"another manager scales before us":     {func(h *harness) { h.scaleAs(5, argo); h.scaleAs(9, binding.FieldManager) }, []string{ours}, true, nil},
 		"client-side apply of another count":   {func(h *harness) { h.mustApply(5) }, []string{"kubectl-client-side-apply Update"}, false, new("kubectl-client-side-apply")},
 		"client-side apply without a count":    {func(h *harness) { h.mustApply(-1) }, []string{ours}, true, nil},
 		"server-side apply of our count":       {func(h *harness) { h.mustApply(9, "--server-side") }, []string{ours, "kubectl Apply"}, true, nil},
 		"server-side apply by force":           {func(h *harness) { h.mustApply(5, force...) }, []string{"kubectl Apply"}, false, new("kubectl")},
-		"server-side apply by force before us": {func(h *harness) { h.mustApply(5, force...); h.scaleAs(9, controller.FieldManager) }, []string{ours}, true, nil},
+		"server-side apply by force before us": {func(h *harness) { h.mustApply(5, force...); h.scaleAs(9, binding.FieldManager) }, []string{ours}, true, nil},
 		"server-side apply without force is refused": {func(h *harness) {
 			output, err := h.applyManifest(5, "--server-side")
 			require.Error(h, err)
-			require.Contains(h, output, controller.FieldManager)
+			require.Contains(h, output, binding.FieldManager)
 		}, []string{ours}, true, nil},
 		"kubectl scale": {func(h *harness) { h.mustKubectl("scale", "deployment/web", "--replicas=5") }, []string{"kubectl Update scale"}, false, new("kubectl")},
 		"an update of the whole object": {func(h *harness) {
@@ -274,8 +274,8 @@ func TestManagedFieldsTellAnUnrecordedWriteOfOursFromThoseOfOthers(t *testing.T)
 			h.updateAs("editor", func(d *appsv1.Deployment) { d.Spec.Template.Labels["release"] = "2" })
 		}, []string{ours}, true, nil},
 		"an update of the whole object under our name": {func(h *harness) {
-			h.updateAs(controller.FieldManager, func(d *appsv1.Deployment) { d.Spec.Replicas = new(int32(5)) })
-		}, []string{controller.FieldManager + " Update"}, false, new("")}, // a foreign write by an unknown manager
+			h.updateAs(binding.FieldManager, func(d *appsv1.Deployment) { d.Spec.Replicas = new(int32(5)) })
+		}, []string{binding.FieldManager + " Update"}, false, new("")}, // a foreign write by an unknown manager
 	} {
 		t.Run(name, func(t *testing.T) {
 			h := newHarness(t)
@@ -374,7 +374,7 @@ func (c staleDeployment) Get(ctx context.Context, key client.ObjectKey, obj clie
 
 func TestAnotherOperatorThatWritesUnderOurNameIsContention(t *testing.T) {
 	h := scaledTo8(t)
-	h.scaleAs(3, controller.FieldManager)
-	assert.Equal(t, controller.FieldManager, h.requireContended(h.next()).Manager)
+	h.scaleAs(3, binding.FieldManager)
+	assert.Equal(t, binding.FieldManager, h.requireContended(h.next()).Manager)
 	assert.Equal(t, int32(8), h.replicas())
 }

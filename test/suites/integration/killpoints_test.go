@@ -17,7 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/controller"
+	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/scaling/spec"
 )
 
@@ -335,7 +335,7 @@ func TestAnAnswerToTheScaleWriteThatIsLost_IsNotWrittenAgainAndCountsOnce(t *tes
 					return nil
 				}
 				h.before = nil
-				h.scaleAs(6, controller.FieldManager)
+				h.scaleAs(6, binding.FieldManager)
 				return response
 			}
 			_, _ = h.reconcile("web")

@@ -78,7 +78,7 @@ func serveWebhooks(ctx context.Context) error {
 	}
 	replica := func() http.Handler {
 		return admission.WithValidator(env.Scheme, &webhook.AutoScalerValidator{
-			Cached: cached, Live: operator, Managers: managers, Limits: v1alpha1.DefaultLimits, FieldManager: controller.FieldManager,
+			Cached: cached, Live: operator, Managers: managers, Limits: v1alpha1.DefaultLimits, FieldManager: binding.FieldManager,
 			Arbiter: binding.NewArbiter(binding.ArbiterOptions{Live: operator, Writer: operator, Clock: clock.RealClock{}, Managers: managers, IsValid: spec.IsValid}),
 		})
 	}

@@ -183,7 +183,7 @@ func TestLeavingAnIdleWorkload(t *testing.T) {
 		previous := binding.PreviousLeader{WritesEnd: h.clock.Now().Add(pollInterval)}
 		h.reconciler.Arbiter.PreviousLeader = func() binding.PreviousLeader { return previous }
 		h.remove("web")
-		h.scaleAs(0, controller.FieldManager)
+		h.scaleAs(0, binding.FieldManager)
 		h.advance(pollInterval)
 		_, err = h.reconcile("web")
 		require.NoError(t, err)

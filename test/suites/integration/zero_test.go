@@ -242,7 +242,7 @@ func TestIdleWorkload(t *testing.T) {
 		h.remove("web")
 		h.create(h.queueWorker("web").Obj())
 		h.poll()
-		h.scaleAs(0, controller.FieldManager)
+		h.scaleAs(0, binding.FieldManager)
 		h.requireWakes("web")
 	})
 	t.Run("counts as stopped after more than an hour without an owner, if the next one has a minimum above 0", func(t *testing.T) {

@@ -22,7 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/controller"
+	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/test/env"
 	"example.com/platform/autoscale-operator/test/env/builders"
 	"example.com/platform/autoscale-operator/test/env/chart"
@@ -62,7 +62,7 @@ func startRelease(t *testing.T, e *env.Env, watched string) *helmRelease {
 
 func (r *helmRelease) leader() string {
 	var lease coordinationv1.Lease
-	if r.user.Get(r.Context(), client.ObjectKey{Namespace: r.name, Name: controller.FieldManager}, &lease) != nil {
+	if r.user.Get(r.Context(), client.ObjectKey{Namespace: r.name, Name: binding.FieldManager}, &lease) != nil {
 		return ""
 	}
 	return ptr.Deref(lease.Spec.HolderIdentity, "")

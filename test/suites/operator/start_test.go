@@ -23,7 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/controller"
+	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/test/env"
 	"example.com/platform/autoscale-operator/test/env/builders"
 	"example.com/platform/autoscale-operator/test/env/install"
@@ -157,7 +157,7 @@ func TestFC46_ACertificateThatDoesNotExistYetIsNamedByReadyzAndAnEvent(t *testin
 // leader returns the holder of the operator's Lease.
 func leader(c *cluster) string {
 	var lease coordinationv1.Lease
-	err := c.user.Get(c.Context(), client.ObjectKey{Namespace: install.Namespace, Name: controller.FieldManager}, &lease)
+	err := c.user.Get(c.Context(), client.ObjectKey{Namespace: install.Namespace, Name: binding.FieldManager}, &lease)
 	if err != nil || lease.Spec.HolderIdentity == nil {
 		return ""
 	}

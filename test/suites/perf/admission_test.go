@@ -21,7 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/controller"
+	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/test/env"
 	"example.com/platform/autoscale-operator/test/env/builders"
 	"example.com/platform/autoscale-operator/test/env/fixture"
@@ -128,7 +128,7 @@ func startFollower(t *testing.T, cp *env.Env, options env.OperatorOptions) *env.
 	t.Helper()
 	now, hours, holder := metav1.NowMicro(), int32(10*3600), "somebody-else"
 	require.NoError(t, cp.Client.Create(t.Context(), &coordinationv1.Lease{
-		ObjectMeta: metav1.ObjectMeta{Namespace: install.Namespace, Name: controller.FieldManager},
+		ObjectMeta: metav1.ObjectMeta{Namespace: install.Namespace, Name: binding.FieldManager},
 		Spec:       coordinationv1.LeaseSpec{HolderIdentity: &holder, LeaseDurationSeconds: &hours, AcquireTime: &now, RenewTime: &now},
 	}))
 	options.Config = "endpoints: [{name: main, url: '" + fixture.NewMetricServer(t).URL() + "'}]\n" + options.Config

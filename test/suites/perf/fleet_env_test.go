@@ -19,7 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/controller"
+	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/test/env"
 	"example.com/platform/autoscale-operator/test/env/binaries"
 	"example.com/platform/autoscale-operator/test/env/builders"
@@ -123,7 +123,7 @@ func (f *fleet) startOperator(binary string) {
 // leader returns the holder of the lease, which is empty if there is none or it cannot be read.
 func (f *fleet) leader() string {
 	var lease coordinationv1.Lease
-	if err := f.client.Get(f.Context(), client.ObjectKey{Namespace: install.Namespace, Name: controller.FieldManager}, &lease); err != nil {
+	if err := f.client.Get(f.Context(), client.ObjectKey{Namespace: install.Namespace, Name: binding.FieldManager}, &lease); err != nil {
 		return ""
 	}
 	return ptr.Deref(lease.Spec.HolderIdentity, "")
