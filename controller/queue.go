@@ -14,7 +14,7 @@ import (
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/controller/internal/fairqueue"
 	"example.com/platform/autoscale-operator/controller/internal/sampling"
-	"example.com/platform/autoscale-operator/scaling/prometheus"
+	"example.com/platform/autoscale-operator/metrics/prometheus"
 )
 
 // Within a namespace a changed object goes first, then new samples, then failures to get one, then

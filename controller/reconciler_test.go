@@ -19,9 +19,9 @@ import (
 	"example.com/platform/autoscale-operator/controller/internal/condition"
 	"example.com/platform/autoscale-operator/controller/internal/owner"
 	"example.com/platform/autoscale-operator/controller/internal/retry"
+	"example.com/platform/autoscale-operator/metrics/kubemetrics"
+	"example.com/platform/autoscale-operator/metrics/prometheus"
 	"example.com/platform/autoscale-operator/scaling"
-	"example.com/platform/autoscale-operator/scaling/kubemetrics"
-	"example.com/platform/autoscale-operator/scaling/prometheus"
 	"example.com/platform/autoscale-operator/test/env/builders"
 	"example.com/platform/autoscale-operator/test/env/fakeapi"
 )

@@ -7,10 +7,10 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/controller/internal/sampling"
+	"example.com/platform/autoscale-operator/metrics/kubemetrics"
+	"example.com/platform/autoscale-operator/metrics/kubepods"
+	"example.com/platform/autoscale-operator/metrics/prometheus"
 	"example.com/platform/autoscale-operator/scaling"
-	"example.com/platform/autoscale-operator/scaling/kubemetrics"
-	"example.com/platform/autoscale-operator/scaling/kubepods"
-	"example.com/platform/autoscale-operator/scaling/prometheus"
 )
 
 type (

@@ -13,8 +13,8 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding/workload"
+	"example.com/platform/autoscale-operator/metrics/kubepods"
 	"example.com/platform/autoscale-operator/scaling"
-	"example.com/platform/autoscale-operator/scaling/kubepods"
 	"example.com/platform/autoscale-operator/scaling/spec"
 )
 

@@ -73,7 +73,7 @@ const (
 )
 
 // ConditionMetricsAvailable: every metric has a valid sample. Otherwise the reason is that of the first
-// metric without one. Its source may have further reasons; see package scaling/prometheus.
+// metric without one. Its source may have further reasons; see package metrics/prometheus.
 const (
 	ConditionMetricsAvailable = "MetricsAvailable"
 

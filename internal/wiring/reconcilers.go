@@ -12,9 +12,9 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/controller"
-	"example.com/platform/autoscale-operator/scaling/kubemetrics"
-	"example.com/platform/autoscale-operator/scaling/kubepods"
-	"example.com/platform/autoscale-operator/scaling/prometheus"
+	"example.com/platform/autoscale-operator/metrics/kubemetrics"
+	"example.com/platform/autoscale-operator/metrics/kubepods"
+	"example.com/platform/autoscale-operator/metrics/prometheus"
 )
 
 // maxJitter is the largest share by which a wait is extended.

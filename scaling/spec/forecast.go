@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/metrics/prometheus"
 	"example.com/platform/autoscale-operator/scaling"
-	"example.com/platform/autoscale-operator/scaling/prometheus"
 )
 
 // maxPastBytes is enough for the past load of 3,000 workloads. An endpoint may set a lower limit.

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/metrics/prometheus"
 	"example.com/platform/autoscale-operator/scaling"
-	"example.com/platform/autoscale-operator/scaling/prometheus"
 )
 
 // MetricQuery translates metric i of a valid AutoScaler into its query. Its timeout is never longer

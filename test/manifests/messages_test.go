@@ -20,7 +20,7 @@ import (
 // serve the controller. webhook/rules is left out, because each platform writes its own messages.
 var admissionSources = []string{
 	"webhook/*.go", "scaling/spec/*.go", "api/v1alpha1/*.go",
-	"binding/errors.go", "binding/workload/kind.go", "scaling/prometheus/promql.go", "scaling/prometheus/template.go",
+	"binding/errors.go", "binding/workload/kind.go", "metrics/prometheus/promql.go", "metrics/prometheus/template.go",
 }
 
 func TestEveryMessageOfAdmissionHasAManifest(t *testing.T) {

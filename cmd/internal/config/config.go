@@ -11,7 +11,7 @@ import (
 	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/cmd/internal/yamlinput"
-	"example.com/platform/autoscale-operator/scaling/prometheus"
+	"example.com/platform/autoscale-operator/metrics/prometheus"
 	"example.com/platform/autoscale-operator/webhook/rules"
 )
 

@@ -17,8 +17,8 @@ import (
 	"example.com/platform/autoscale-operator/controller/internal/count"
 	"example.com/platform/autoscale-operator/controller/internal/events"
 	"example.com/platform/autoscale-operator/controller/internal/keylock"
+	"example.com/platform/autoscale-operator/metrics/kubepods"
 	"example.com/platform/autoscale-operator/scaling"
-	"example.com/platform/autoscale-operator/scaling/kubepods"
 )
 
 // PodMarker tells a ReplicaSet which pods to remove. [kubepods.Cache] documents the methods.

@@ -15,8 +15,8 @@ import (
 	"example.com/platform/autoscale-operator/controller/internal/apierror"
 	"example.com/platform/autoscale-operator/controller/internal/count"
 	"example.com/platform/autoscale-operator/controller/internal/events"
+	"example.com/platform/autoscale-operator/metrics/kubepods"
 	"example.com/platform/autoscale-operator/scaling"
-	"example.com/platform/autoscale-operator/scaling/kubepods"
 )
 
 // To spare busy pods, the operator marks the pods that a scale-down should remove. Each evaluation derives the

@@ -17,9 +17,9 @@ import (
 	"example.com/platform/autoscale-operator/controller/internal/memo"
 	"example.com/platform/autoscale-operator/controller/internal/retry"
 	"example.com/platform/autoscale-operator/controller/internal/target"
+	"example.com/platform/autoscale-operator/metrics/kubepods"
+	"example.com/platform/autoscale-operator/metrics/prometheus"
 	"example.com/platform/autoscale-operator/scaling"
-	"example.com/platform/autoscale-operator/scaling/kubepods"
-	"example.com/platform/autoscale-operator/scaling/prometheus"
 )
 
 // PodsForbiddenMessage tells an administrator how to let the operator see pods.

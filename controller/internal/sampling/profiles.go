@@ -13,8 +13,8 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/controller/internal/memo"
+	"example.com/platform/autoscale-operator/metrics/prometheus"
 	"example.com/platform/autoscale-operator/scaling"
-	"example.com/platform/autoscale-operator/scaling/prometheus"
 	"example.com/platform/autoscale-operator/scaling/spec"
 )
 

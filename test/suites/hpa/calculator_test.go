@@ -21,8 +21,8 @@ import (
 	"k8s.io/kubernetes/pkg/controller/podautoscaler"
 	metricsclient "k8s.io/kubernetes/pkg/controller/podautoscaler/metrics"
 
+	"example.com/platform/autoscale-operator/metrics/kubepods"
 	"example.com/platform/autoscale-operator/scaling"
-	"example.com/platform/autoscale-operator/scaling/kubepods"
 )
 
 // kind is a kind of difference between the pod stage and the HPA, named as in docs/concepts/pods.md.

@@ -15,8 +15,8 @@ import (
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/lint"
 	"example.com/platform/autoscale-operator/internal/ceiling"
+	"example.com/platform/autoscale-operator/metrics/kubepods"
 	"example.com/platform/autoscale-operator/scaling"
-	"example.com/platform/autoscale-operator/scaling/kubepods"
 )
 
 // pods is what is known about the pods of a workload, which may be nothing.

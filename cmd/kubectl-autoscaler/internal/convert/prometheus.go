@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"example.com/platform/autoscale-operator/scaling/prometheus"
+	"example.com/platform/autoscale-operator/metrics/prometheus"
 )
 
 // prometheusQuery translates a trigger of type prometheus.

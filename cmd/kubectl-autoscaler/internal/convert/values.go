@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/scaling/prometheus"
+	"example.com/platform/autoscale-operator/metrics/prometheus"
 )
 
 // emptyMeaning is what it means that a trigger's query has no result.

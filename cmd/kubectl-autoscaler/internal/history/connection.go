@@ -14,7 +14,7 @@ import (
 	"example.com/platform/autoscale-operator/cmd/internal/yamlinput"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history/series"
-	"example.com/platform/autoscale-operator/scaling/prometheus"
+	"example.com/platform/autoscale-operator/metrics/prometheus"
 )
 
 // Connection has the flags that say how to connect to the server that --prometheus names.

@@ -8,7 +8,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history/series"
-	"example.com/platform/autoscale-operator/scaling/prometheus"
+	"example.com/platform/autoscale-operator/metrics/prometheus"
 )
 
 // queryPrometheus runs the profiles' queries as range queries, rendered as the operator renders them.

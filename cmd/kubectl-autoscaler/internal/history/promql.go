@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/scaling/prometheus"
+	"example.com/platform/autoscale-operator/metrics/prometheus"
 )
 
 // The series of cAdvisor and kube-state-metrics that are named in messages.

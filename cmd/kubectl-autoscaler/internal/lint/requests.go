@@ -10,8 +10,8 @@ import (
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/manifest"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
+	"example.com/platform/autoscale-operator/metrics/kubepods"
 	"example.com/platform/autoscale-operator/scaling"
-	"example.com/platform/autoscale-operator/scaling/kubepods"
 )
 
 // checkRequests reports all the requests that a workload lacks in one finding.

@@ -24,7 +24,7 @@ import (
 	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/controller"
 	"example.com/platform/autoscale-operator/internal/wiring"
-	"example.com/platform/autoscale-operator/scaling/prometheus"
+	"example.com/platform/autoscale-operator/metrics/prometheus"
 	"example.com/platform/autoscale-operator/test/env/day"
 )
 

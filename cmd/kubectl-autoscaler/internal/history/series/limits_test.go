@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history/series"
-	"example.com/platform/autoscale-operator/scaling/prometheus"
+	"example.com/platform/autoscale-operator/metrics/prometheus"
 )
 
 // readPods reads a response that has one value for each pod. The padding lengthens their names.

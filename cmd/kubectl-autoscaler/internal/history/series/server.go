@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"example.com/platform/autoscale-operator/internal/loadfile"
-	"example.com/platform/autoscale-operator/scaling/prometheus"
-	"example.com/platform/autoscale-operator/scaling/sampler"
+	"example.com/platform/autoscale-operator/metrics/prometheus"
+	"example.com/platform/autoscale-operator/metrics/sampler"
 )
 
 const (

@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history/series"
-	"example.com/platform/autoscale-operator/scaling/prometheus"
+	"example.com/platform/autoscale-operator/metrics/prometheus"
 )
 
 // asked are the rows that a server answers for the 100 s from 1,000 s on, each 10 s.

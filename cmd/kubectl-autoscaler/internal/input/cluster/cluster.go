@@ -22,7 +22,7 @@ import (
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/decode"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/kube"
-	"example.com/platform/autoscale-operator/scaling/kubepods"
+	"example.com/platform/autoscale-operator/metrics/kubepods"
 	"example.com/platform/autoscale-operator/scaling/spec"
 )
 

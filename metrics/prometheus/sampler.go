@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"time"
 
+	"example.com/platform/autoscale-operator/metrics/sampler"
 	"example.com/platform/autoscale-operator/scaling"
-	"example.com/platform/autoscale-operator/scaling/sampler"
 )
 
 // FirstWithin is the time in which a new query is first sent.

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"example.com/platform/autoscale-operator/metrics/sampler"
 	"example.com/platform/autoscale-operator/scaling"
-	"example.com/platform/autoscale-operator/scaling/sampler"
 )
 
 // A rate reads low while its newest samples have yet to reach the server, as with remote write. So a total counts as

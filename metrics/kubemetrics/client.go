@@ -20,7 +20,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/scaling/sampler"
+	"example.com/platform/autoscale-operator/metrics/sampler"
 )
 
 // maxResponseBytes bounds a response. It is enough for the PodMetrics of about 30,000 pods.

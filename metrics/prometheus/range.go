@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"time"
 
-	"example.com/platform/autoscale-operator/scaling/sampler"
+	"example.com/platform/autoscale-operator/metrics/sampler"
 )
 
 // RangeQuery asks for the values of an expression from Start to End, one each Step.

@@ -9,8 +9,8 @@ import (
 	"k8s.io/client-go/rest"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/metrics/sampler"
 	"example.com/platform/autoscale-operator/scaling"
-	"example.com/platform/autoscale-operator/scaling/sampler"
 )
 
 const (

@@ -13,7 +13,7 @@ import (
 
 	"github.com/prometheus/common/model"
 
-	"example.com/platform/autoscale-operator/scaling/sampler"
+	"example.com/platform/autoscale-operator/metrics/sampler"
 )
 
 // runExpression sends one expression and returns by the query's timeout at the latest.

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
+	"example.com/platform/autoscale-operator/metrics/prometheus"
 	"example.com/platform/autoscale-operator/scaling"
-	"example.com/platform/autoscale-operator/scaling/prometheus"
 	"example.com/platform/autoscale-operator/test/env/fixture"
 )
 
