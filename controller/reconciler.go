@@ -23,7 +23,7 @@ import (
 	"example.com/platform/autoscale-operator/controller/internal/stored"
 	"example.com/platform/autoscale-operator/controller/internal/target"
 	"example.com/platform/autoscale-operator/controller/internal/telemetry"
-	"example.com/platform/autoscale-operator/scaling/spec"
+	"example.com/platform/autoscale-operator/spec"
 )
 
 // Reconciler keeps the workloads of AutoScalers at the replica count that their policy

@@ -230,7 +230,7 @@ concurrent() {
 
 # The results of these packages depend on the size of an int and on the architecture's float conversions.
 numbers() {
-	local packages=(./scaling ./scaling/spec ./api/v1alpha1)
+	local packages=(./scaling ./spec ./api/v1alpha1)
 	export GOOS=linux GOARCH=386 CGO_ENABLED=0
 	"$GO" build -o bin/ ./test/tools/probe386
 	if bin/probe386 2>/dev/null; then

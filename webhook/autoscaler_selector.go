@@ -16,7 +16,7 @@ import (
 const maxSelectorBytes = 16 << 10
 
 // selectorErrors rejects large selectors that the stored AutoScaler does not have. The limit is neither in the schema
-// nor in scaling/spec, where it would invalidate stored objects. old is nil on create.
+// nor in spec, where it would invalidate stored objects. old is nil on create.
 func selectorErrors(old, a *v1alpha1.AutoScaler) field.ErrorList {
 	var errs field.ErrorList
 	for i := range a.Spec.Metrics {

@@ -10,7 +10,7 @@ import (
 	"example.com/platform/autoscale-operator/internal/ceiling"
 	"example.com/platform/autoscale-operator/metrics/kubepods"
 	"example.com/platform/autoscale-operator/scaling"
-	"example.com/platform/autoscale-operator/scaling/spec"
+	"example.com/platform/autoscale-operator/spec"
 )
 
 const warnOutOfReach = "spec.metrics[%d]: scaling up needs more than %s, but a pod that is throttled at its CPU limit may show only %s; lower the target or raise the limit [unreachable-target]"

@@ -15,7 +15,7 @@ import (
 	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/metrics/kubepods"
 	"example.com/platform/autoscale-operator/scaling"
-	"example.com/platform/autoscale-operator/scaling/spec"
+	"example.com/platform/autoscale-operator/spec"
 )
 
 // Warnings about metrics. Other webhooks and LimitRanges can still add containers and requests to pods, so

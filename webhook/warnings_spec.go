@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/scaling/spec"
+	"example.com/platform/autoscale-operator/spec"
 )
 
 // Warnings about a spec that is valid but probably a mistake.

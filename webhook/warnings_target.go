@@ -16,7 +16,7 @@ import (
 	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/scaling"
-	"example.com/platform/autoscale-operator/scaling/spec"
+	"example.com/platform/autoscale-operator/spec"
 )
 
 // Warnings about the workload that an AutoScaler names.

@@ -18,7 +18,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/internal/vertical"
-	"example.com/platform/autoscale-operator/scaling/spec"
+	"example.com/platform/autoscale-operator/spec"
 )
 
 const warnVertical = "spec.metrics[%d]: VerticalPodAutoscaler %q changes the %s request that this target is a percentage of; " +

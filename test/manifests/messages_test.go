@@ -19,7 +19,7 @@ import (
 // admissionSources match the files that hold the messages of admission. The packages of the second line mostly
 // serve the controller. webhook/rules is left out, because each platform writes its own messages.
 var admissionSources = []string{
-	"webhook/*.go", "scaling/spec/*.go", "api/v1alpha1/*.go",
+	"webhook/*.go", "spec/*.go", "api/v1alpha1/*.go",
 	"binding/errors.go", "binding/workload/kind.go", "metrics/prometheus/promql.go", "metrics/prometheus/template.go",
 }
 

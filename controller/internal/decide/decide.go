@@ -10,7 +10,7 @@ import (
 	"example.com/platform/autoscale-operator/controller/internal/count"
 	"example.com/platform/autoscale-operator/controller/internal/sampling"
 	"example.com/platform/autoscale-operator/scaling"
-	"example.com/platform/autoscale-operator/scaling/spec"
+	"example.com/platform/autoscale-operator/spec"
 )
 
 // Policy returns an AutoScaler's policy at a time, within the platform's limit.

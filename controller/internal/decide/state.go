@@ -6,7 +6,7 @@ import (
 
 	"example.com/platform/autoscale-operator/controller/internal/count"
 	"example.com/platform/autoscale-operator/scaling"
-	"example.com/platform/autoscale-operator/scaling/spec"
+	"example.com/platform/autoscale-operator/spec"
 )
 
 // State is the policy's memory of an AutoScaler. Each method that changes it is named after what has happened.

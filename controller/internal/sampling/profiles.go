@@ -15,7 +15,7 @@ import (
 	"example.com/platform/autoscale-operator/controller/internal/memo"
 	"example.com/platform/autoscale-operator/metrics/prometheus"
 	"example.com/platform/autoscale-operator/scaling"
-	"example.com/platform/autoscale-operator/scaling/spec"
+	"example.com/platform/autoscale-operator/spec"
 )
 
 const noHistoryOfPodLevel = "the pods have pod-level requests, which kube-state-metrics does not export; " +

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"example.com/platform/autoscale-operator/scaling"
-	"example.com/platform/autoscale-operator/scaling/spec"
+	"example.com/platform/autoscale-operator/spec"
 )
 
 // Readiness is what the policy needs to know about the workload's Ready pods.

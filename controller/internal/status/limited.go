@@ -10,7 +10,7 @@ import (
 	"example.com/platform/autoscale-operator/controller/internal/busy"
 	"example.com/platform/autoscale-operator/controller/internal/condition"
 	"example.com/platform/autoscale-operator/scaling"
-	"example.com/platform/autoscale-operator/scaling/spec"
+	"example.com/platform/autoscale-operator/spec"
 )
 
 // scalingLimited: a rule keeps the decision from being the recommendation.

@@ -11,7 +11,7 @@ import (
 	"example.com/platform/autoscale-operator/controller/internal/condition"
 	"example.com/platform/autoscale-operator/controller/internal/count"
 	"example.com/platform/autoscale-operator/controller/internal/stored"
-	"example.com/platform/autoscale-operator/scaling/spec"
+	"example.com/platform/autoscale-operator/spec"
 )
 
 // maxMessage bounds a condition's message well below what the API server accepts, so that a

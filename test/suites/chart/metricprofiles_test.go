@@ -16,7 +16,7 @@ import (
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/charts"
 	"example.com/platform/autoscale-operator/metrics/prometheus"
-	"example.com/platform/autoscale-operator/scaling/spec"
+	"example.com/platform/autoscale-operator/spec"
 	"example.com/platform/autoscale-operator/test/env/chart"
 )
 

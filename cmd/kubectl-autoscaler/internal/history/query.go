@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/scaling/spec"
+	"example.com/platform/autoscale-operator/spec"
 )
 
 // query returns the PromQL whose history is the load of a column.

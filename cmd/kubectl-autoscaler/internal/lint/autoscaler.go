@@ -13,7 +13,7 @@ import (
 	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input"
 	"example.com/platform/autoscale-operator/scaling"
-	"example.com/platform/autoscale-operator/scaling/spec"
+	"example.com/platform/autoscale-operator/spec"
 )
 
 // autoscaler is what the checks need of an AutoScaler, an HPA or a ScaledObject.

@@ -8,7 +8,7 @@ import (
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history"
 	"example.com/platform/autoscale-operator/internal/tune"
 	"example.com/platform/autoscale-operator/scaling/simulate"
-	"example.com/platform/autoscale-operator/scaling/spec"
+	"example.com/platform/autoscale-operator/spec"
 )
 
 // resolveCapacities returns each metric's capacity per replica. The default is the target plus the tolerance.

@@ -23,7 +23,7 @@ import (
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/decode"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/kube"
 	"example.com/platform/autoscale-operator/metrics/kubepods"
-	"example.com/platform/autoscale-operator/scaling/spec"
+	"example.com/platform/autoscale-operator/spec"
 )
 
 // maxPods is how many pods of a workload are enough to learn their requests and their startup time.

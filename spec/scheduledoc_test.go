@@ -44,7 +44,7 @@ func TestTheTableOfClockChangesIsWhatSchedulesDo(t *testing.T) {
 			r.zone, r.date.Format("2006-01-02"), r.how, r.clocks, r.start, int(r.duration.Minutes()), spans(t, s, from, from.Add(20*time.Hour)))
 	}
 
-	const file = "../../docs/reference/autoscaler.md"
+	const file = "../docs/reference/autoscaler.md"
 	text, err := os.ReadFile(file)
 	require.NoError(t, err)
 	before, rest, ok := strings.Cut(string(text), tableBegins)

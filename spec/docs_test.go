@@ -56,7 +56,7 @@ func TestTheExamplesInTheDocsAreValid(t *testing.T) {
 	}
 	var scalers []*v1alpha1.AutoScaler
 	for _, page := range []string{"tasks/metric-profiles", "reference/metricprofile", "tasks/surges", "tasks/scale-to-zero", "tasks/busy-pods"} {
-		file := "../../docs/" + page + ".md"
+		file := "../docs/" + page + ".md"
 		for _, text := range examples(t, file) {
 			var kind metav1.TypeMeta
 			require.NoError(t, yaml.Unmarshal([]byte(text), &kind))
@@ -95,9 +95,9 @@ func TestEveryFieldIsInTheDocs(t *testing.T) {
 	// These remain only for stored objects, so only the API reference has them.
 	withoutEffect := map[string]bool{"startIdle": true, "ignoreManifestZero": true}
 	for file, of := range map[string]reflect.Type{
-		"../../docs/reference/metricprofile.md": reflect.TypeFor[v1alpha1.MetricProfileSpec](),
-		"../../docs/tasks/surges.md":            reflect.TypeFor[v1alpha1.Schedule](),
-		"../../docs/tasks/scale-to-zero.md":     reflect.TypeFor[v1alpha1.ScaleToZero](),
+		"../docs/reference/metricprofile.md": reflect.TypeFor[v1alpha1.MetricProfileSpec](),
+		"../docs/tasks/surges.md":            reflect.TypeFor[v1alpha1.Schedule](),
+		"../docs/tasks/scale-to-zero.md":     reflect.TypeFor[v1alpha1.ScaleToZero](),
 	} {
 		text, err := os.ReadFile(file)
 		require.NoError(t, err)
