@@ -6,8 +6,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/scaling/simulate"
-	"example.com/platform/autoscale-operator/scaling/simulate/hpa"
+	"example.com/platform/autoscale-operator/replay/simulate"
+	"example.com/platform/autoscale-operator/replay/simulate/hpa"
 )
 
 // autoscaler has default settings and a target of 1.

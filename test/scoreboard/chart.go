@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"example.com/platform/autoscale-operator/scaling/simulate"
+	"example.com/platform/autoscale-operator/replay/simulate"
 	"example.com/platform/autoscale-operator/test/scoreboard/loads"
 )
 

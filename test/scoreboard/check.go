@@ -11,7 +11,7 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"example.com/platform/autoscale-operator/internal/tune"
+	"example.com/platform/autoscale-operator/replay/tune"
 	"example.com/platform/autoscale-operator/test/scoreboard/loads"
 )
 

@@ -16,7 +16,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"example.com/platform/autoscale-operator/internal/loadfile"
+	"example.com/platform/autoscale-operator/replay/loadfile"
 	"example.com/platform/autoscale-operator/test/scoreboard/loads"
 )
 

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"example.com/platform/autoscale-operator/scaling/simulate"
+	"example.com/platform/autoscale-operator/replay/simulate"
 	"example.com/platform/autoscale-operator/test/scoreboard/loads"
 )
 

@@ -13,8 +13,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"example.com/platform/autoscale-operator/internal/loadfile"
-	"example.com/platform/autoscale-operator/scaling/simulate"
+	"example.com/platform/autoscale-operator/replay/loadfile"
+	"example.com/platform/autoscale-operator/replay/simulate"
 	"example.com/platform/autoscale-operator/test/scoreboard/loads"
 )
 

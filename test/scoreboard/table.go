@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"example.com/platform/autoscale-operator/internal/tune"
+	"example.com/platform/autoscale-operator/replay/tune"
 	"example.com/platform/autoscale-operator/test/scoreboard/loads"
 )
 

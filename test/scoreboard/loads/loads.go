@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"example.com/platform/autoscale-operator/internal/loadfile"
+	"example.com/platform/autoscale-operator/replay/loadfile"
 	"example.com/platform/autoscale-operator/scaling"
 )
 

@@ -32,7 +32,7 @@ import (
 	"k8s.io/kubernetes/pkg/controller/podautoscaler"
 	metricsclient "k8s.io/kubernetes/pkg/controller/podautoscaler/metrics"
 
-	simulation "example.com/platform/autoscale-operator/scaling/simulate/hpa"
+	simulation "example.com/platform/autoscale-operator/replay/simulate/hpa"
 	"example.com/platform/autoscale-operator/test/scoreboard/loads"
 )
 

@@ -13,7 +13,7 @@ import (
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/installation"
-	"example.com/platform/autoscale-operator/scaling/simulate"
+	"example.com/platform/autoscale-operator/replay/simulate"
 )
 
 const (

@@ -15,7 +15,7 @@ import (
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/convert"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/decode"
-	"example.com/platform/autoscale-operator/internal/tune"
+	"example.com/platform/autoscale-operator/replay/tune"
 )
 
 // autoscaler is an autoscaler of any kind, expressed as an AutoScaler.

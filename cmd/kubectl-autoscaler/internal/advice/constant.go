@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history"
-	"example.com/platform/autoscale-operator/internal/stats"
-	"example.com/platform/autoscale-operator/internal/tune"
+	"example.com/platform/autoscale-operator/replay/stats"
+	"example.com/platform/autoscale-operator/replay/tune"
 )
 
 // minEvidence is how long the pods must have been in another state for it to explain a constant level.

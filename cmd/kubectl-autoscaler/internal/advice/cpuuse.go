@@ -9,8 +9,8 @@ import (
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/advice/result"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
-	"example.com/platform/autoscale-operator/internal/stats"
-	"example.com/platform/autoscale-operator/internal/tune"
+	"example.com/platform/autoscale-operator/replay/stats"
+	"example.com/platform/autoscale-operator/replay/tune"
 )
 
 // maxRecentDays reaches back over a weekend.

@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input"
-	"example.com/platform/autoscale-operator/internal/tune"
+	"example.com/platform/autoscale-operator/replay/tune"
 )
 
 func TestOwnManifest(t *testing.T) {

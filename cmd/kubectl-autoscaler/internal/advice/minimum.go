@@ -5,7 +5,7 @@ import (
 	"context"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/advice/result"
-	"example.com/platform/autoscale-operator/internal/tune"
+	"example.com/platform/autoscale-operator/replay/tune"
 )
 
 // fewestReplicas lets a service survive the loss of a pod.

@@ -14,7 +14,7 @@ import (
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/convert"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/decode"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
-	"example.com/platform/autoscale-operator/internal/tune"
+	"example.com/platform/autoscale-operator/replay/tune"
 )
 
 // obstacleError is the reason why an autoscaler gets no advice, although nothing failed.

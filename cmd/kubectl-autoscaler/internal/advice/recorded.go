@@ -8,8 +8,8 @@ import (
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history"
 	"example.com/platform/autoscale-operator/internal/ceiling"
-	"example.com/platform/autoscale-operator/internal/stats"
-	"example.com/platform/autoscale-operator/internal/tune"
+	"example.com/platform/autoscale-operator/replay/stats"
+	"example.com/platform/autoscale-operator/replay/tune"
 )
 
 const (

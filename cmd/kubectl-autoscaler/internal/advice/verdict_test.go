@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/advice/result"
-	"example.com/platform/autoscale-operator/internal/tune"
+	"example.com/platform/autoscale-operator/replay/tune"
 )
 
 func TestOutcomeOf(t *testing.T) {

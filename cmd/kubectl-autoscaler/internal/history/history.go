@@ -16,7 +16,7 @@ import (
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history/series"
-	"example.com/platform/autoscale-operator/internal/loadfile"
+	"example.com/platform/autoscale-operator/replay/loadfile"
 )
 
 // errOneSource means that the flags name no source of the load, or two.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history/series"
-	"example.com/platform/autoscale-operator/internal/stats"
+	"example.com/platform/autoscale-operator/replay/stats"
 )
 
 // LevelPeriod is the time that a Level covers.

@@ -20,7 +20,7 @@ import (
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history/series"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/installation"
-	"example.com/platform/autoscale-operator/scaling/simulate"
+	"example.com/platform/autoscale-operator/replay/simulate"
 	"example.com/platform/autoscale-operator/test/env/backfill"
 	"example.com/platform/autoscale-operator/test/env/victoriametrics"
 )

@@ -25,7 +25,7 @@ import (
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/cluster"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/lint"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
-	"example.com/platform/autoscale-operator/internal/tune"
+	"example.com/platform/autoscale-operator/replay/tune"
 )
 
 const long = `Find better settings for HPAs, KEDA ScaledObjects and AutoScalers by replaying their recorded

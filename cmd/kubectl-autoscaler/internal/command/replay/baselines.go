@@ -11,8 +11,8 @@ import (
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input"
-	"example.com/platform/autoscale-operator/internal/tune"
-	"example.com/platform/autoscale-operator/scaling/simulate"
+	"example.com/platform/autoscale-operator/replay/simulate"
+	"example.com/platform/autoscale-operator/replay/tune"
 )
 
 // baseline is another autoscaler that the AutoScaler is compared with.

@@ -6,8 +6,8 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history"
-	"example.com/platform/autoscale-operator/internal/tune"
-	"example.com/platform/autoscale-operator/scaling/simulate"
+	"example.com/platform/autoscale-operator/replay/simulate"
+	"example.com/platform/autoscale-operator/replay/tune"
 	"example.com/platform/autoscale-operator/spec"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
-	"example.com/platform/autoscale-operator/scaling/simulate"
+	"example.com/platform/autoscale-operator/replay/simulate"
 	"example.com/platform/autoscale-operator/spec"
 )
 

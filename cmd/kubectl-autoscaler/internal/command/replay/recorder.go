@@ -7,7 +7,7 @@ import (
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/cli"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/command/replay/report"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history"
-	"example.com/platform/autoscale-operator/scaling/simulate"
+	"example.com/platform/autoscale-operator/replay/simulate"
 )
 
 // recorder accumulates summaries, shows the progress, and forwards steps to the report.

@@ -11,8 +11,8 @@ import (
 	"regexp"
 	"sync/atomic"
 
-	"example.com/platform/autoscale-operator/internal/loadfile"
 	"example.com/platform/autoscale-operator/internal/textfile"
+	"example.com/platform/autoscale-operator/replay/loadfile"
 )
 
 // Stdin is the name for standard input.

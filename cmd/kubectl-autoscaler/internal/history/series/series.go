@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"example.com/platform/autoscale-operator/internal/loadfile"
+	"example.com/platform/autoscale-operator/replay/loadfile"
 )
 
 // All sources return the types of the CSV reader.

@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/history/series"
-	"example.com/platform/autoscale-operator/internal/loadfile"
+	"example.com/platform/autoscale-operator/replay/loadfile"
 )
 
 const second = int64(time.Second / time.Microsecond)

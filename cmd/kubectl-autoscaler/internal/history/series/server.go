@@ -12,9 +12,9 @@ import (
 	"strings"
 	"time"
 
-	"example.com/platform/autoscale-operator/internal/loadfile"
 	"example.com/platform/autoscale-operator/metrics/prometheus"
 	"example.com/platform/autoscale-operator/metrics/sampler"
+	"example.com/platform/autoscale-operator/replay/loadfile"
 )
 
 const (

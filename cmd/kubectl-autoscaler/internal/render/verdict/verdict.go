@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
-	"example.com/platform/autoscale-operator/scaling/simulate"
+	"example.com/platform/autoscale-operator/replay/simulate"
 )
 
 const sameCost = "the same replica-hours"

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/plot"
-	"example.com/platform/autoscale-operator/scaling/simulate"
+	"example.com/platform/autoscale-operator/replay/simulate"
 )
 
 // maxColumns is how many columns a chart has at most: about one for each of its pixels.

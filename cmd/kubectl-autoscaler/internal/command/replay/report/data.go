@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"example.com/platform/autoscale-operator/scaling/simulate"
+	"example.com/platform/autoscale-operator/replay/simulate"
 )
 
 type csvWriter struct {

@@ -9,7 +9,7 @@ import (
 	"math"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/plot"
-	"example.com/platform/autoscale-operator/scaling/simulate"
+	"example.com/platform/autoscale-operator/replay/simulate"
 )
 
 //go:embed page.html

@@ -11,7 +11,7 @@ import (
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/plot"
-	"example.com/platform/autoscale-operator/scaling/simulate"
+	"example.com/platform/autoscale-operator/replay/simulate"
 )
 
 var errNoData = errors.New("the recording has no value in the requested range")

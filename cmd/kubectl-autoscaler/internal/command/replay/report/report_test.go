@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"example.com/platform/autoscale-operator/scaling/simulate"
-	"example.com/platform/autoscale-operator/scaling/simulate/hpa"
+	"example.com/platform/autoscale-operator/replay/simulate"
+	"example.com/platform/autoscale-operator/replay/simulate/hpa"
 )
 
 var start = time.Date(2026, 11, 27, 8, 0, 0, 0, time.UTC)

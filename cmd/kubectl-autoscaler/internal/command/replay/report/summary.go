@@ -10,9 +10,9 @@ import (
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/human"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/render/verdict"
+	"example.com/platform/autoscale-operator/replay/simulate"
+	"example.com/platform/autoscale-operator/replay/simulate/hpa"
 	"example.com/platform/autoscale-operator/scaling"
-	"example.com/platform/autoscale-operator/scaling/simulate"
-	"example.com/platform/autoscale-operator/scaling/simulate/hpa"
 )
 
 // row has one statistic for each autoscaler.

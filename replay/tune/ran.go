@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"example.com/platform/autoscale-operator/internal/stats"
-	"example.com/platform/autoscale-operator/scaling/simulate"
+	"example.com/platform/autoscale-operator/replay/simulate"
+	"example.com/platform/autoscale-operator/replay/stats"
 )
 
 const (

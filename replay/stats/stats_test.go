@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"example.com/platform/autoscale-operator/internal/stats"
+	"example.com/platform/autoscale-operator/replay/stats"
 )
 
 func TestSummaries(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"math"
 	"time"
 
-	"example.com/platform/autoscale-operator/scaling/simulate"
+	"example.com/platform/autoscale-operator/replay/simulate"
 )
 
 // kind is a kind of autoscaler.

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"example.com/platform/autoscale-operator/internal/ceiling"
-	"example.com/platform/autoscale-operator/internal/stats"
+	"example.com/platform/autoscale-operator/replay/stats"
 )
 
 // headroom is the growth of the load that a choice must handle as well as today's settings do. Without it,

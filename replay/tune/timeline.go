@@ -6,7 +6,7 @@ import (
 	"sort"
 	"time"
 
-	"example.com/platform/autoscale-operator/scaling/simulate"
+	"example.com/platform/autoscale-operator/replay/simulate"
 )
 
 // span is a time in which neither the load nor the pods change. It lies within one step of the history.

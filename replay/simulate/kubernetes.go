@@ -4,7 +4,7 @@ import (
 	"math"
 	"time"
 
-	"example.com/platform/autoscale-operator/scaling/simulate/hpa"
+	"example.com/platform/autoscale-operator/replay/simulate/hpa"
 )
 
 // Kubernetes is an HPA as the controller of Kubernetes runs it.

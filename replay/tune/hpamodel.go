@@ -7,8 +7,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/scaling/simulate"
-	"example.com/platform/autoscale-operator/scaling/simulate/hpa"
+	"example.com/platform/autoscale-operator/replay/simulate"
+	"example.com/platform/autoscale-operator/replay/simulate/hpa"
 )
 
 // HPACanModel reports whether the model of the HPA can stand for an autoscaler. It cannot scale to zero or follow a

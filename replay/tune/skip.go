@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"example.com/platform/autoscale-operator/scaling/simulate"
+	"example.com/platform/autoscale-operator/replay/simulate"
 )
 
 // skipping evaluates a policy only once a minute while its count is at rest. Loads, forecasts and windows change

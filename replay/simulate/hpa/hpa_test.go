@@ -9,7 +9,7 @@ import (
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	"k8s.io/apimachinery/pkg/api/resource"
 
-	"example.com/platform/autoscale-operator/scaling/simulate/hpa"
+	"example.com/platform/autoscale-operator/replay/simulate/hpa"
 )
 
 var begin = time.Date(2026, 11, 27, 8, 0, 0, 0, time.UTC)

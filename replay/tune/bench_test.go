@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/internal/tune"
+	"example.com/platform/autoscale-operator/replay/tune"
 )
 
 // twoWeeks is a noisy service on CPU with a value every minute, which an HPA scales every 15 seconds.
