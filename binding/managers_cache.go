@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"example.com/platform/autoscale-operator/binding/internal/optional"
-	"example.com/platform/autoscale-operator/expr"
+	"example.com/platform/autoscale-operator/internal/expr"
 )
 
 func registeredKind(config *ManagerConfig, program *expr.Program) *managerKind {

@@ -14,7 +14,7 @@ import (
 	"pgregory.net/rapid"
 	"sigs.k8s.io/yaml"
 
-	"example.com/platform/autoscale-operator/expr"
+	"example.com/platform/autoscale-operator/internal/expr"
 )
 
 // program compiles a targets expression, or that of a default by its kind.

@@ -17,8 +17,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/internal/vertical"
 	"example.com/platform/autoscale-operator/spec"
+	"example.com/platform/autoscale-operator/webhook/vertical"
 )
 
 const warnVertical = "spec.metrics[%d]: VerticalPodAutoscaler %q changes the %s request that this target is a percentage of; " +

@@ -13,7 +13,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"example.com/platform/autoscale-operator/internal/wiring"
+	"example.com/platform/autoscale-operator/controller/wiring"
 )
 
 // watchAnnotation of an install's ValidatingWebhookConfiguration has the namespaces that it watches,

@@ -31,7 +31,7 @@ import (
 	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/cmd/internal/config"
-	"example.com/platform/autoscale-operator/internal/wiring"
+	"example.com/platform/autoscale-operator/controller/wiring"
 	"example.com/platform/autoscale-operator/webhook"
 	"example.com/platform/autoscale-operator/webhook/rules"
 )

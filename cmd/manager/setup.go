@@ -16,7 +16,7 @@ import (
 	"example.com/platform/autoscale-operator/certs"
 	"example.com/platform/autoscale-operator/cmd/internal/config"
 	"example.com/platform/autoscale-operator/controller"
-	"example.com/platform/autoscale-operator/internal/wiring"
+	"example.com/platform/autoscale-operator/controller/wiring"
 	"example.com/platform/autoscale-operator/metrics/prometheus"
 	"example.com/platform/autoscale-operator/webhook"
 	"example.com/platform/autoscale-operator/webhook/rules"

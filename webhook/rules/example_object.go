@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/expr"
+	"example.com/platform/autoscale-operator/internal/expr"
 )
 
 // evaluateExample finds mistakes that the compiler cannot, because the variables have no types: fields that

@@ -13,7 +13,7 @@ import (
 	"k8s.io/utils/lru"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/expr"
+	"example.com/platform/autoscale-operator/internal/expr"
 )
 
 // Action for a violated rule.

@@ -10,7 +10,7 @@ import (
 	"k8s.io/utils/lru"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/expr"
+	"example.com/platform/autoscale-operator/internal/expr"
 )
 
 // Timeout is for all rules together.

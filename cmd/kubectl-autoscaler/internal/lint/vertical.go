@@ -8,7 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/input/decode"
-	"example.com/platform/autoscale-operator/internal/vertical"
+	"example.com/platform/autoscale-operator/webhook/vertical"
 )
 
 // checkVertical needs no manifest of the workload if the two autoscalers are applied together.

@@ -23,7 +23,7 @@ import (
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/controller"
-	"example.com/platform/autoscale-operator/internal/wiring"
+	"example.com/platform/autoscale-operator/controller/wiring"
 	"example.com/platform/autoscale-operator/metrics/prometheus"
 	"example.com/platform/autoscale-operator/test/env/day"
 )

@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"example.com/platform/autoscale-operator/expr"
+	"example.com/platform/autoscale-operator/internal/expr"
 )
 
 func compile(t *testing.T, source string, result expr.Result) *expr.Program {
