@@ -11,8 +11,8 @@ import (
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/binding/workload"
+	"example.com/platform/autoscale-operator/controller/guardindex"
 	"example.com/platform/autoscale-operator/controller/internal/busy"
-	"example.com/platform/autoscale-operator/controller/internal/guardindex"
 	"example.com/platform/autoscale-operator/controller/internal/owner"
 	"example.com/platform/autoscale-operator/controller/internal/sampling"
 )

@@ -17,7 +17,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
-	"example.com/platform/autoscale-operator/controller/internal/guardindex"
+	"example.com/platform/autoscale-operator/controller/guardindex"
 	"example.com/platform/autoscale-operator/test/env/builders"
 )
 
