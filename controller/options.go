@@ -1,36 +1,27 @@
 package controller
 
 import (
-	"context"
 	"time"
 
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/binding/workload"
-	"example.com/platform/autoscale-operator/controller/guardindex"
 	"example.com/platform/autoscale-operator/controller/internal/busy"
+	"example.com/platform/autoscale-operator/controller/internal/events"
 	"example.com/platform/autoscale-operator/controller/internal/owner"
 	"example.com/platform/autoscale-operator/controller/internal/sampling"
+	"example.com/platform/autoscale-operator/metrics/kubemetrics"
+	"example.com/platform/autoscale-operator/metrics/prometheus"
 )
-
-// GuardReconciler lists the closed ScaleBindings of each namespace in its ScaleGuards.
-type GuardReconciler = guardindex.Reconciler
 
 // Managers finds other replica managers, such as KEDA's ScaledObject.
 type Managers interface {
-	// Find looks one up by index, and returns a *binding.ManagerError where there is one.
-	Find(ctx context.Context, namespace, target string) error
+	owner.Managers
 	// OnChange calls f with each workload that a manager starts or stops targeting.
 	OnChange(f func(namespace, target string))
-}
-
-// EventRecorder records an event about an object.
-type EventRecorder interface {
-	Eventf(regarding, related runtime.Object, eventtype, reason, action, note string, args ...any)
 }
 
 // Options are the dependencies of a Reconciler.
@@ -43,51 +34,43 @@ type Options struct {
 	// both, Deployments are read with Client.
 	Kinds     workload.Kinds
 	Workloads *workload.Cache
-	// Sampler may be set after New, because it calls Notify.
-	Sampler Sampler
-	// Sources sample the metrics that have no MetricProfile, and may be set after New too. Each type belongs to
-	// at most one.
-	Sources []Source
+	// Sampler has the samples of MetricProfiles, and APISampler those of Kubernetes' metrics APIs. Both call
+	// [Reconciler.Notify]. APISampler may be nil.
+	Sampler    sampling.Sampler[prometheus.MetricQuery]
+	APISampler sampling.Sampler[kubemetrics.Query]
 	// MetricsAPIs are the optional ones that the platform has enabled.
 	MetricsAPIs v1alpha1.MetricsAPIs
 	// Pods may be nil, which is like lacking the permission to watch them.
-	Pods PodSource
+	Pods sampling.PodSource
 	// Marker is nil unless the platform lets the operator mark pods.
-	Marker PodMarker
-	Events EventRecorder
+	Marker busy.PodMarker
+	Events events.Recorder
 	Limits v1alpha1.Limits
 	Clock  clock.PassiveClock
 	// Jitter returns a wait of at least its argument. Nil returns the argument.
 	Jitter func(time.Duration) time.Duration
 }
 
-// workloadsOr returns the cache of workloads or, without one, a cache that reads everything with a client.
-func workloadsOr(workloads *workload.Cache, kinds workload.Kinds, c client.Reader) *workload.Cache {
-	if workloads != nil {
-		return workloads
+func (o Options) withDefaults() Options {
+	if o.Workloads == nil {
+		o.Workloads = workload.NewCache(workload.CacheOptions{Kinds: o.Kinds, Cached: o.Client, Live: o.Client})
 	}
-	return workload.NewCache(workload.CacheOptions{Kinds: kinds, Cached: c, Live: c})
+	if o.Jitter == nil {
+		o.Jitter = func(d time.Duration) time.Duration { return d }
+	}
+	return o
 }
 
-// The options may be set after New, so each job gets its share of them when it is needed.
-
-func (r *Reconciler) owner() *owner.Owner {
-	return &owner.Owner{
-		Client: r.Client, Arbiter: r.Arbiter, Managers: r.Managers, Kinds: r.Kinds, Workloads: workloadsOr(r.Workloads, r.Kinds, r.Client),
-		Events: r.Events, Limits: r.Limits, Clock: r.Clock, Locks: &r.workloadLocks, Lowered: r.lowered, BeforeRelease: r.restoreMarks,
+// sources returns what samples the metrics that have no MetricProfile. Each type belongs to at most one.
+func (o Options) sources() []sampling.Source {
+	if o.APISampler == nil {
+		return nil
 	}
-}
-
-func (r *Reconciler) reader() *sampling.Reader {
-	reader := &sampling.Reader{Client: r.Client, Prometheus: r.Sampler, Sources: r.Sources, MetricsAPIs: r.MetricsAPIs, Pods: r.Pods, Validations: &r.validations}
-	if r.Arbiter != nil {
-		reader.Live = r.Arbiter.Live
-	}
-	return reader
-}
-
-func (r *Reconciler) protector() *busy.Protector {
-	return &busy.Protector{
-		Client: r.Client, Arbiter: r.Arbiter, Marker: r.Marker, Events: r.Events, Locks: &r.markLocks, CountRemoved: r.Telemetry.BusyPodsRemoved,
-	}
+	return []sampling.Source{&sampling.SourceOf[kubemetrics.Query]{
+		Types: []v1alpha1.MetricType{
+			v1alpha1.MetricTypeResource, v1alpha1.MetricTypeContainerResource,
+			v1alpha1.MetricTypePods, v1alpha1.MetricTypeObject, v1alpha1.MetricTypeExternal,
+		},
+		Sampler: o.APISampler, QueryFor: kubemetrics.QueryFor, Timeout: kubemetrics.Timeout,
+	}}
 }

@@ -60,13 +60,13 @@ func (r *Reconciler) watchSamples(_ context.Context, queue workQueue) error {
 // requeue has an AutoScaler evaluated again after a delay, unless a sample or a watch comes first.
 func (r *Reconciler) requeue(after time.Duration) reconcile.Result {
 	// Without this priority the queue would keep that of a change made by hand for ever.
-	return reconcile.Result{RequeueAfter: r.Jitter(after), Priority: new(failurePriority)}
+	return reconcile.Result{RequeueAfter: r.options.Jitter(after), Priority: new(failurePriority)}
 }
 
 // retryInTime does the same after an error, for which the controller ignores the result and only backs off.
 func (r *Reconciler) retryInTime(request reconcile.Request, after time.Duration) {
 	if queue := r.queue.Load(); queue != nil {
-		(*queue).AddAfter(request, r.Jitter(after))
+		(*queue).AddAfter(request, r.options.Jitter(after))
 	}
 }
 
@@ -83,7 +83,7 @@ func (r *Reconciler) newQueue(writers int) func(string, workqueue.TypedRateLimit
 func (r *Reconciler) isRunning(request reconcile.Request) bool {
 	var a v1alpha1.AutoScaler
 	ctx := context.Background() //nolint:forbidigo // a queue has no context, and the cache does not block
-	err := r.Client.Get(ctx, request.NamespacedName, &a, client.UnsafeDisableDeepCopy)
+	err := r.options.Client.Get(ctx, request.NamespacedName, &a, client.UnsafeDisableDeepCopy)
 	return err == nil && a.Status.LastDecision != nil
 }
 

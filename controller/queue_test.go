@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/controller/internal/retry"
 	"example.com/platform/autoscale-operator/test/env/builders"
 )
@@ -41,7 +42,7 @@ func TestRetries(t *testing.T) {
 		require.NoError(t, v1alpha1.AddToScheme(scheme))
 		// The lookup of its bindings fails, because the index is missing.
 		c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(builders.MakeAutoScaler("shop", "web").Poll(5).Obj()).Build()
-		r, queue := New(Options{Client: c, Clock: clocktesting.NewFakePassiveClock(noon)}), &delayRecorder{}
+		r, queue := New(Options{Arbiter: &binding.Arbiter{}, Client: c, Clock: clocktesting.NewFakePassiveClock(noon)}), &delayRecorder{}
 		require.NoError(t, r.watchSamples(t.Context(), queue))
 		_, err := r.Reconcile(t.Context(), requestFor("shop", "web"))
 		require.Error(t, err)
@@ -61,7 +62,7 @@ func TestASampleGoesBeforeTheStartAndAfterWhatSomebodyChanged(t *testing.T) {
 	}
 	q := priorityqueue.New[reconcile.Request]("test")
 	defer q.ShutDown()
-	r := New(Options{Clock: clocktesting.NewFakePassiveClock(noon)})
+	r := New(Options{Arbiter: &binding.Arbiter{}, Clock: clocktesting.NewFakePassiveClock(noon)})
 	r.Notify("production/early", false) // nobody is listening yet
 	require.NoError(t, r.watchSamples(t.Context(), q))
 
@@ -86,7 +87,7 @@ func TestWhatSomebodyChangedGoesFirstOnce(t *testing.T) {
 	request := reconcile.Request{NamespacedName: types.NamespacedName{Namespace: "production", Name: "web"}}
 	q := priorityqueue.New[reconcile.Request]("test")
 	defer q.ShutDown()
-	r := New(Options{Clock: clocktesting.NewFakePassiveClock(noon)})
+	r := New(Options{Arbiter: &binding.Arbiter{}, Clock: clocktesting.NewFakePassiveClock(noon)})
 	require.NoError(t, r.watchSamples(t.Context(), q))
 
 	q.Add(request)

@@ -12,11 +12,13 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/controller/internal/apierror"
+	"example.com/platform/autoscale-operator/controller/internal/busy"
 	"example.com/platform/autoscale-operator/controller/internal/count"
 	"example.com/platform/autoscale-operator/controller/internal/effect"
 	"example.com/platform/autoscale-operator/controller/internal/keylock"
 	"example.com/platform/autoscale-operator/controller/internal/lowered"
 	"example.com/platform/autoscale-operator/controller/internal/memo"
+	"example.com/platform/autoscale-operator/controller/internal/owner"
 	"example.com/platform/autoscale-operator/controller/internal/retry"
 	"example.com/platform/autoscale-operator/controller/internal/sampling"
 	"example.com/platform/autoscale-operator/controller/internal/status"
@@ -29,26 +31,38 @@ import (
 // Reconciler keeps the workloads of AutoScalers at the replica count that their policy
 // decides.
 type Reconciler struct {
-	Options
 	// Telemetry has the metrics of the decisions.
 	Telemetry *telemetry.Telemetry
 
-	states                   states
-	workloadLocks, markLocks keylock.Locks
-	validations              sampling.Validations
-	lowered                  *lowered.Log
-	queue                    sampleQueue
+	options   Options
+	owner     *owner.Owner
+	reader    *sampling.Reader
+	protector *busy.Protector
+	states    states
+	queue     sampleQueue
 	// writeSlots is the queue's TakeWriteSlot, or nil without a queue.
 	writeSlots func(request ctrl.Request, priority int) bool
 }
 
 // New returns a Reconciler.
 func New(options Options) *Reconciler {
-	t := telemetry.New(options.Client, options.Kinds, workloadsOr(options.Workloads, options.Kinds, options.Client), options.Clock)
-	r := &Reconciler{Options: options, Telemetry: t, states: states{byName: map[types.NamespacedName]*state{}}}
-	r.lowered = lowered.NewLog(options.Clock)
-	if r.Jitter == nil {
-		r.Jitter = func(d time.Duration) time.Duration { return d }
+	o := options.withDefaults()
+	r := &Reconciler{
+		Telemetry: telemetry.New(o.Client, o.Kinds, o.Workloads, o.Clock),
+		options:   o,
+		states:    states{byName: map[types.NamespacedName]*state{}},
+	}
+	r.owner = &owner.Owner{
+		Client: o.Client, Arbiter: o.Arbiter, Managers: o.Managers, Kinds: o.Kinds, Workloads: o.Workloads, Events: o.Events,
+		Limits: o.Limits, Clock: o.Clock, Locks: &keylock.Locks{}, Lowered: lowered.NewLog(o.Clock), BeforeRelease: r.restoreMarks,
+	}
+	r.reader = &sampling.Reader{
+		Client: o.Client, Live: o.Arbiter.Live, Prometheus: o.Sampler, Sources: o.sources(), MetricsAPIs: o.MetricsAPIs, Pods: o.Pods,
+		Validations: &sampling.Validations{},
+	}
+	r.protector = &busy.Protector{
+		Client: o.Client, Arbiter: o.Arbiter, Marker: o.Marker, Events: o.Events, Locks: &keylock.Locks{},
+		CountRemoved: r.Telemetry.BusyPodsRemoved,
 	}
 	return r
 }
@@ -57,14 +71,14 @@ func New(options Options) *Reconciler {
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	var a v1alpha1.AutoScaler
 	// A copy of the cached object would cost a fifth of an evaluation.
-	err := r.Client.Get(ctx, req.NamespacedName, &a, client.UnsafeDisableDeepCopy)
+	err := r.options.Client.Get(ctx, req.NamespacedName, &a, client.UnsafeDisableDeepCopy)
 	switch {
 	case apierrors.IsNotFound(err) || err == nil && a.DeletionTimestamp != nil:
 		return r.forget(ctx, req.NamespacedName)
 	case err != nil:
 		return ctrl.Result{}, err
 	}
-	now := r.Clock.Now()
+	now := r.options.Clock.Now()
 	facts := count.Facts{Now: now, AutoScaler: &a, Stored: stored.Read(&a, nil, now), Target: target.Of(&a)}
 	s := r.states.get(&facts)
 	r.Telemetry.Begin(&a)
@@ -107,25 +121,25 @@ func (f followUp) within(delay time.Duration) followUp {
 // evaluate releases what the AutoScaler no longer owns, manages its workload, and updates the ScaleBinding.
 func (r *Reconciler) evaluate(ctx context.Context, s *state, facts count.Facts) (*status.Outcome, followUp) {
 	a := facts.AutoScaler
-	releaseWait, err := r.owner().ReleaseStale(ctx, client.ObjectKeyFromObject(a), a)
+	releaseWait, err := r.owner.ReleaseStale(ctx, client.ObjectKeyFromObject(a), a)
 	if err != nil {
 		return &status.Outcome{Facts: facts, Err: err}, followUp{after: spec.PollInterval(a)}
 	}
 	if invalid := s.validation.Get(memo.VersionOf(a), func() error { return spec.ValidateStored(a) }); invalid != nil {
-		r.reader().Unsubscribe(client.ObjectKeyFromObject(a))
-		o := &status.Outcome{Facts: facts, SpecError: invalid, Err: r.owner().SettleInvalid(ctx, facts)}
+		r.reader.Unsubscribe(client.ObjectKeyFromObject(a))
+		o := &status.Outcome{Facts: facts, SpecError: invalid, Err: r.owner.SettleInvalid(ctx, facts)}
 		return o, followUp{after: time.Hour}.within(releaseWait) // a change of the spec comes earlier
 	}
 	o, next := r.manage(ctx, s, facts)
 	if o.Err == nil {
-		o.Facts, o.Err = r.owner().Settle(ctx, o.Facts, s.count.Contention(), o.Write)
+		o.Facts, o.Err = r.owner.Settle(ctx, o.Facts, s.count.Contention(), o.Write)
 	}
 	return o, next.within(releaseWait)
 }
 
 // manage runs the steps from the workload to the write, until one leaves nothing to decide.
 func (r *Reconciler) manage(ctx context.Context, s *state, facts count.Facts) (*status.Outcome, followUp) {
-	o := &status.Outcome{Facts: facts, Limits: r.Limits}
+	o := &status.Outcome{Facts: facts, Limits: r.options.Limits}
 	nextPoll := followUp{after: spec.PollInterval(o.AutoScaler)}
 	var wait time.Duration
 
@@ -136,7 +150,7 @@ func (r *Reconciler) manage(ctx context.Context, s *state, facts count.Facts) (*
 		return o, nextPoll
 	}
 
-	if o.Claim, wait, o.Err = r.owner().Claim(ctx, o.Facts, s.count.Contention()); wait > 0 {
+	if o.Claim, wait, o.Err = r.owner.Claim(ctx, o.Facts, s.count.Contention()); wait > 0 {
 		return o, followUp{after: wait, keepStatus: true}
 	}
 	if o.Err != nil {
@@ -167,7 +181,7 @@ func (r *Reconciler) manage(ctx context.Context, s *state, facts count.Facts) (*
 	scaled := r.scale(ctx, s, &o.Facts, o.Busy, &o.Result)
 	o.Write, o.Claim = scaled.write, scaled.claim
 	r.Telemetry.Attempted(o)
-	r.protector().Settle(ctx, &s.busy, &o.Facts, o.Busy, scaled.marking, o.Write)
+	r.protector.Settle(ctx, &s.busy, &o.Facts, o.Busy, scaled.marking, o.Write)
 	return o, scaled.next.within(lookAgain).within(o.Metrics.Again)
 }
 

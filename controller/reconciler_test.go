@@ -19,6 +19,7 @@ import (
 	"example.com/platform/autoscale-operator/controller/internal/condition"
 	"example.com/platform/autoscale-operator/controller/internal/owner"
 	"example.com/platform/autoscale-operator/controller/internal/retry"
+	"example.com/platform/autoscale-operator/controller/internal/sampling"
 	"example.com/platform/autoscale-operator/metrics/kubemetrics"
 	"example.com/platform/autoscale-operator/metrics/prometheus"
 	"example.com/platform/autoscale-operator/scaling"
@@ -62,7 +63,9 @@ func (f *fixture) Samples(_ prometheus.Subscriber, now time.Time) ([]scaling.Sam
 func (*fixture) Eventf(_, _ runtime.Object, _, _, _, _ string, _ ...any) {}
 
 // noQueries is the sampler of Prometheus, which the AutoScaler does not use.
-type noQueries struct{ Sampler }
+type noQueries struct {
+	sampling.Sampler[prometheus.MetricQuery]
+}
 
 func (noQueries) Unsubscribe(prometheus.Subscriber) {}
 
@@ -86,7 +89,7 @@ func (f *fixture) restart() {
 	require.NoError(f.t, err)
 	f.reconciler = New(Options{
 		Client: f.Cached, Managers: managers, Clock: f.clock, Events: f, Limits: v1alpha1.Limits{MaxReplicas: 100},
-		Sampler: noQueries{}, Sources: []Source{MetricsAPISource(f)}, MetricsAPIs: v1alpha1.MetricsAPIs{External: true},
+		Sampler: noQueries{}, APISampler: f, MetricsAPIs: v1alpha1.MetricsAPIs{External: true},
 		Arbiter: binding.NewArbiter(binding.ArbiterOptions{
 			Live: f.Live, Writer: f.Cached, Clock: f.clock, Managers: managers, IsValid: func(*v1alpha1.AutoScaler) bool { return true },
 		}),
@@ -220,7 +223,7 @@ func TestReconcile(t *testing.T) {
 		f.need = 2
 		f.Put(hpa)
 		require.Equal(t, 5, f.countAfter(0))
-		f.reconciler.lowered.Observe(workload.Deployment, f.deployment.DeepCopy())
+		f.reconciler.owner.Lowered.Observe(workload.Deployment, f.deployment.DeepCopy())
 		f.Remove(hpa)
 		f.setCount(2, builders.AppliedBy("helm"))
 		assert.Equal(t, 5, f.countAfter(time.Second))

@@ -53,14 +53,12 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager, writers int) error {
 	if err := mgr.Add(r.Telemetry); err != nil {
 		return err
 	}
-	if r.Workloads != nil {
-		r.Workloads.AddObserver(r.lowered)
-	}
+	r.options.Workloads.AddObserver(r.owner.Lowered)
 	return ctrl.NewControllerManagedBy(mgr).
 		Named("autoscaler").
 		For(&v1alpha1.AutoScaler{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(&v1alpha1.AutoScaler{}, handler.EnqueueRequestsFromMapFunc(r.byCompetitor), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(workload.Deployment.NewObject(), handler.EnqueueRequestsFromMapFunc(r.byDeployment), builder.WithPredicates(observeDeployments(r.lowered), replicasChanged)).
+		Watches(workload.Deployment.NewObject(), handler.EnqueueRequestsFromMapFunc(r.byDeployment), builder.WithPredicates(observeDeployments(r.owner.Lowered), replicasChanged)).
 		Watches(&autoscalingv2.HorizontalPodAutoscaler{}, handler.EnqueueRequestsFromMapFunc(r.byHPA), builder.WithPredicates(guardindex.HPATargetChanged)).
 		Watches(&v1alpha1.ScaleBinding{}, handler.EnqueueRequestsFromMapFunc(r.byBinding), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		WatchesRawSource(source.Func(r.watchOptionalKinds)).
@@ -113,10 +111,8 @@ func (r *Reconciler) watchOptionalKinds(ctx context.Context, queue workqueue.Typ
 			queue.Add(request)
 		}
 	}
-	r.Managers.OnChange(changed)
-	if r.Workloads != nil {
-		r.Workloads.OnChange(func(namespace string, key workload.Key) { changed(namespace, string(key)) })
-	}
+	r.options.Managers.OnChange(changed)
+	r.options.Workloads.OnChange(func(namespace string, key workload.Key) { changed(namespace, string(key)) })
 	return nil
 }
 
@@ -145,8 +141,8 @@ func (r *Reconciler) byBinding(ctx context.Context, obj client.Object) []reconci
 // byTarget finds the AutoScaler that owns a workload's replica count or, without an owner, those that
 // may claim it. All others see the change with their next sample.
 func (r *Reconciler) byTarget(ctx context.Context, namespace, target string) []reconcile.Request {
-	key := r.Kinds.Respell(workload.Key(target))
-	b, err := r.owner().CachedBinding(ctx, types.NamespacedName{Namespace: namespace, Name: key.BindingName()})
+	key := r.options.Kinds.Respell(workload.Key(target))
+	b, err := r.owner.CachedBinding(ctx, types.NamespacedName{Namespace: namespace, Name: key.BindingName()})
 	if err == nil && b != nil && b.Spec.OwnerRef != nil && owner.IsFor(b, key) {
 		return []reconcile.Request{{NamespacedName: types.NamespacedName{Namespace: namespace, Name: b.Spec.OwnerRef.Name}}}
 	}
@@ -157,7 +153,7 @@ func (r *Reconciler) byTarget(ctx context.Context, namespace, target string) []r
 // lookUp finds AutoScalers by index. After a failure they are evaluated with their next sample.
 func (r *Reconciler) lookUp(ctx context.Context, include func(*v1alpha1.AutoScaler) bool, by ...client.ListOption) []reconcile.Request {
 	var list v1alpha1.AutoScalerList
-	if err := r.Client.List(ctx, &list, by...); err != nil {
+	if err := r.options.Client.List(ctx, &list, by...); err != nil {
 		log.FromContext(ctx).Error(err, "finding the AutoScalers of an object failed; they are evaluated at their next poll", "by", by)
 		return nil
 	}

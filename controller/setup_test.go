@@ -73,7 +73,7 @@ func TestByTarget(t *testing.T) {
 			c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(tc.bindings...).
 				WithObjects(builders.MakeAutoScaler("ns", "holder").Target("web").Obj(), builders.MakeAutoScaler("ns", "waiter").Target("web").Obj()).
 				WithIndex(&v1alpha1.AutoScaler{}, binding.AutoScalerTarget, binding.IndexAutoScaler).Build()
-			assert.Equal(t, tc.want, New(Options{Client: c}).byTarget(t.Context(), "ns", "web"))
+			assert.Equal(t, tc.want, New(Options{Arbiter: &binding.Arbiter{}, Client: c}).byTarget(t.Context(), "ns", "web"))
 		})
 	}
 }

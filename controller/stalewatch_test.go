@@ -33,7 +33,7 @@ func TestStaleWatchOfManagers(t *testing.T) {
 		f.scaler.Spec = withoutWork(t).scaler.Spec
 		f.Put(f.scaler)
 		f.setCount(0, nil)
-		arbiter := f.reconciler.owner().Arbiter
+		arbiter := f.reconciler.owner.Arbiter
 		withoutKEDA := arbiter.Managers
 		var err error
 		// Only the arbiter, which reads live, sees the ScaledObject.

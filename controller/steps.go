@@ -30,18 +30,18 @@ import (
 
 // findTarget returns the workload, or a wait while the cache has yet to see our last write.
 func (r *Reconciler) findTarget(ctx context.Context, s *state, f count.Facts) (_ target.Target, wait time.Duration, err error) {
-	f.Target, err = r.owner().FindTarget(ctx, &s.owner, f.AutoScaler, s.count.OwnedWorkload(&f))
+	f.Target, err = r.owner.FindTarget(ctx, &s.owner, f.AutoScaler, s.count.OwnedWorkload(&f))
 	switch {
 	case err != nil:
 		return f.Target, 0, err
 	case f.Target.Missing != "":
-		r.reader().Unsubscribe(client.ObjectKeyFromObject(f.AutoScaler))
+		r.reader.Unsubscribe(client.ObjectKeyFromObject(f.AutoScaler))
 	case s.count.AwaitCache(f.Target.Object, f.Now):
 		return f.Target, retry.Soon, nil
 	default:
 		s.effect.SeeTarget(&f.Target, f.Now)
 	}
-	s.count.SeeTarget(&f, r.owner().PreviousLeader)
+	s.count.SeeTarget(&f, r.owner.PreviousLeader)
 	return f.Target, 0, nil
 }
 
@@ -55,23 +55,22 @@ func (r *Reconciler) followPerson(s *state, f *count.Facts) (stopped bool) {
 		s.policy.RestartDownWindows(f.Now)
 	}
 	if f.Stopped() {
-		r.reader().Unsubscribe(client.ObjectKeyFromObject(f.AutoScaler))
+		r.reader.Unsubscribe(client.ObjectKeyFromObject(f.AutoScaler))
 	}
 	return f.Stopped()
 }
 
 // sample gathers what a decision is based on.
 func (r *Reconciler) sample(ctx context.Context, s *state, f *count.Facts) (in decide.Input, _ error) {
-	reader := r.reader()
-	sources, profiles, err := reader.FindSources(ctx, f.AutoScaler)
+	sources, profiles, err := r.reader.FindSources(ctx, f.AutoScaler)
 	if err != nil {
 		return in, err
 	}
-	if in.Policy, in.Schedule, err = decide.Policy(f.AutoScaler, profiles, r.Limits, f.Now); err != nil {
+	if in.Policy, in.Schedule, err = decide.Policy(f.AutoScaler, profiles, r.options.Limits, f.Now); err != nil {
 		return in, err
 	}
-	in.Metrics = reader.Read(ctx, &s.sampling, samplingRequest(f, &in), sources)
-	in.Busy = r.protector().Order(ctx, &s.busy, f, in.Metrics.Pods, in.Metrics.PodsUnknown)
+	in.Metrics = r.reader.Read(ctx, &s.sampling, samplingRequest(f, &in), sources)
+	in.Busy = r.protector.Order(ctx, &s.busy, f, in.Metrics.Pods, in.Metrics.PodsUnknown)
 	return in, nil
 }
 
@@ -86,7 +85,7 @@ func (r *Reconciler) catchUp(s *state, f *count.Facts, pods busy.Pods) (again ti
 		s.policy.Scaled(f.Now, write.From, write.To)
 		again = s.busy.WriteSucceeded()
 	}
-	if orderBroken := r.protector().ReportRemoved(&s.busy, f, pods); orderBroken {
+	if orderBroken := r.protector.ReportRemoved(&s.busy, f, pods); orderBroken {
 		s.policy.OrderBroken(f.Now)
 	}
 	if ended := s.count.TrackDryRun(f); ended {
@@ -102,7 +101,7 @@ func (r *Reconciler) decide(ctx context.Context, s *state, f *count.Facts, in *d
 	before, base, forecasts := s.policy, s.count.Base(f, in.Policy.MaxReplicas), s.forecast.ForDecision(past)
 	result := s.policy.Decide(f, in, base, forecasts)
 	if in.Metrics.Availability != nil && (result.Decision.NeedsPods || s.effect.NeedsPods(f.Now)) {
-		r.reader().Inspect(ctx, &s.sampling, samplingRequest(f, in), &in.Metrics)
+		r.reader.Inspect(ctx, &s.sampling, samplingRequest(f, in), &in.Metrics)
 		s.policy = before
 		result = s.policy.Decide(f, in, base, forecasts)
 	}
@@ -127,13 +126,13 @@ func (r *Reconciler) scale(ctx context.Context, s *state, f *count.Facts, pods b
 	if !f.InCharge() || s.count.BackingOff(f.Now) || f.Target.Replicas == to && !f.Target.Unset {
 		return result
 	}
-	result.marking = r.protector().Prepare(ctx, &s.busy, f, pods, &d.Decision)
+	result.marking = r.protector.Prepare(ctx, &s.busy, f, pods, &d.Decision)
 	if result.marking.Wait > 0 || !r.hasWriteSlot(f.AutoScaler, true) {
 		result.next = followUp{after: result.marking.Wait, keepStatus: true}
 		result.write.ZeroRetryWaits = s.owner.RetriesZero(to)
 		return result
 	}
-	result.write, result.claim = r.owner().Scale(ctx, &s.owner, *f, s.count.Contention(), to)
+	result.write, result.claim = r.owner.Scale(ctx, &s.owner, *f, s.count.Contention(), to)
 	s.count.Attempted(f, result.write, d.Decision.Rule, d.Recommendation())
 	if result.write.Sent {
 		s.busy.WriteSent(f, pods, &d.Decision)
@@ -158,7 +157,7 @@ func (r *Reconciler) report(ctx context.Context, s *count.State, o *status.Outco
 		return nil
 	}
 	patch := client.MergeFromWithOptions(a, client.MergeFromWithOptimisticLock{})
-	if err := r.Client.Status().Patch(ctx, next.DeepCopy(), patch, client.FieldOwner(binding.FieldManager)); err != nil {
+	if err := r.options.Client.Status().Patch(ctx, next.DeepCopy(), patch, client.FieldOwner(binding.FieldManager)); err != nil {
 		// The API server refuses every write to an object that does not decode. Events are
 		// then the only way to say so.
 		if !apierrors.IsInvalid(err) || a.DecodeError == "" {
@@ -166,7 +165,7 @@ func (r *Reconciler) report(ctx context.Context, s *count.State, o *status.Outco
 		}
 	}
 	for _, event := range o.Events(&next.Status) {
-		events.Record(r.Events, a, event)
+		events.Record(r.options.Events, a, event)
 	}
 	s.Reported()
 	return nil
@@ -176,19 +175,19 @@ func (r *Reconciler) report(ctx context.Context, s *count.State, o *status.Outco
 func (r *Reconciler) forget(ctx context.Context, key types.NamespacedName) (ctrl.Result, error) {
 	r.states.cancelMarking(key)
 	r.states.delete(key)
-	r.reader().Unsubscribe(key)
+	r.reader.Unsubscribe(key)
 	r.Telemetry.Forget(key)
-	wait, err := r.owner().ReleaseStale(ctx, key, nil)
+	wait, err := r.owner.ReleaseStale(ctx, key, nil)
 	return ctrl.Result{RequeueAfter: wait}, err
 }
 
 // restoreMarks removes the marks from the pods of a workload whose owner is gone, perhaps while no operator ran.
 func (r *Reconciler) restoreMarks(ctx context.Context, b *v1alpha1.ScaleBinding) {
-	if r.Marker == nil || b.Spec.Idle || b.Spec.OwnerRef == nil {
+	if r.options.Marker == nil || b.Spec.Idle || b.Spec.OwnerRef == nil {
 		return
 	}
-	if w, _ := owner.WorkloadOf(ctx, r.owner().Workloads, r.Kinds, b); w != nil {
+	if w, _ := owner.WorkloadOf(ctx, r.options.Workloads, r.options.Kinds, b); w != nil {
 		r.states.cancelMarking(types.NamespacedName{Namespace: b.Namespace, Name: b.Spec.OwnerRef.Name})
-		r.protector().RestoreAll(ctx, w)
+		r.protector.RestoreAll(ctx, w)
 	}
 }

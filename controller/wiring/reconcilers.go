@@ -12,6 +12,8 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/controller"
+	"example.com/platform/autoscale-operator/controller/guardindex"
+	"example.com/platform/autoscale-operator/controller/internal/events"
 	"example.com/platform/autoscale-operator/metrics/kubemetrics"
 	"example.com/platform/autoscale-operator/metrics/kubepods"
 	"example.com/platform/autoscale-operator/metrics/prometheus"
@@ -24,7 +26,7 @@ const maxJitter = 0.05
 type ReconcilerOptions struct {
 	Pods       corev1client.CoreV1Interface
 	Prometheus *prometheus.Client
-	Events     controller.EventRecorder
+	Events     events.Recorder
 	Registry   metrics.RegistererGatherer
 	// Random returns a number from 0 up to 1, which spreads polls and waits.
 	Random func() float64
@@ -38,25 +40,21 @@ type ReconcilerOptions struct {
 
 // AddReconcilers runs the reconcilers and their metric queries on the leader. They need [controller.AddIndexes].
 func (c *Core) AddReconcilers(o ReconcilerOptions) error {
-	pods := kubepods.New(o.Pods, clock.RealClock{})
-	autoscalers := controller.New(controller.Options{
-		Kinds: c.kinds, Workloads: c.Workloads, Pods: pods, MetricsAPIs: o.MetricsAPIs,
-		Client: c.mgr.GetClient(), Arbiter: c.Arbiter, Managers: c.Managers,
-		Events: o.Events, Limits: o.Limits, Clock: clock.RealClock{},
-		Jitter: func(d time.Duration) time.Duration { return d + time.Duration(o.Random()*maxJitter*float64(d)) },
-	})
-	if o.MarkPods {
-		autoscalers.Marker = pods
+	// The samplers report to the reconciler that reads them. They start after it has been created.
+	var autoscalers *controller.Reconciler
+	wake := func(id prometheus.Subscriber, failed bool) { autoscalers.Notify(id, failed) }
+	observe := func(profile, endpoint, reason string, took time.Duration) {
+		autoscalers.Telemetry.Queried(profile, endpoint, reason, took)
 	}
 	sampler := prometheus.NewSampler(o.Prometheus, prometheus.SamplerOptions{
-		Clock: clock.RealClock{}, Jitter: o.Random, Wake: autoscalers.Notify, Observe: autoscalers.Telemetry.Queried,
+		Clock: clock.RealClock{}, Jitter: o.Random, Wake: wake, Observe: observe,
 		Log: func(q *prometheus.Query, text string) {
 			ctrl.Log.WithName("prometheus").Info("a query has a problem",
 				"metricProfile", q.Profile, "endpoint", q.Endpoint, "namespace", q.Tenant, "query", q.Load, "text", text)
 		},
 	})
 	apiSampler, err := kubemetrics.NewSampler(c.mgr.GetConfig(), c.mgr.GetRESTMapper(), kubemetrics.SamplerOptions{
-		Clock: clock.RealClock{}, Jitter: o.Random, Wake: autoscalers.Notify, Observe: autoscalers.Telemetry.Queried,
+		Clock: clock.RealClock{}, Jitter: o.Random, Wake: wake, Observe: observe,
 		Log: func(q *kubemetrics.Query, text string) {
 			ctrl.Log.WithName("kubemetrics").Info("a request has a problem", "request", q.String(), "text", text)
 		},
@@ -64,14 +62,24 @@ func (c *Core) AddReconcilers(o ReconcilerOptions) error {
 	if err != nil {
 		return err
 	}
-	autoscalers.Sampler, autoscalers.Sources = sampler, []controller.Source{controller.MetricsAPISource(apiSampler)}
+	pods := kubepods.New(o.Pods, clock.RealClock{})
+	options := controller.Options{
+		Client: c.mgr.GetClient(), Arbiter: c.Arbiter, Managers: c.Managers, Kinds: c.kinds, Workloads: c.Workloads,
+		Sampler: sampler, APISampler: apiSampler, MetricsAPIs: o.MetricsAPIs, Pods: pods,
+		Events: o.Events, Limits: o.Limits, Clock: clock.RealClock{},
+		Jitter: func(d time.Duration) time.Duration { return d + time.Duration(o.Random()*maxJitter*float64(d)) },
+	}
+	if o.MarkPods {
+		options.Marker = pods
+	}
+	autoscalers = controller.New(options)
 	return errors.Join(
 		c.mgr.Add(manager.RunnableFunc(apiSampler.Run)),
 		c.mgr.Add(manager.RunnableFunc(pods.Run)),
 		c.mgr.Add(manager.RunnableFunc(sampler.Run)),
 		o.Registry.Register(autoscalers.Telemetry),
 		autoscalers.SetupWithManager(c.mgr, o.Writers),
-		(&controller.GuardReconciler{
+		(&guardindex.Reconciler{
 			Client: c.mgr.GetClient(), Clock: clock.RealClock{}, KeepHPACounts: o.KeepHPACounts, Kinds: c.kinds, Managers: c.Managers,
 		}).SetupWithManager(c.mgr),
 		autoscalers.Retention().SetupWithManager(c.mgr),

@@ -16,6 +16,7 @@ import (
 	"k8s.io/component-base/metrics/legacyregistry"
 	runtimemetrics "sigs.k8s.io/controller-runtime/pkg/metrics"
 
+	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/controller"
 )
 
@@ -46,7 +47,7 @@ func newCatalog(t *testing.T) *catalog {
 		c.labels[m[1]] = nil
 	}
 	require.NotEmpty(t, c.labels)
-	c.describe(t, controller.New(controller.Options{}).Telemetry)
+	c.describe(t, controller.New(controller.Options{Arbiter: &binding.Arbiter{}}).Telemetry)
 	library, ok := runtimemetrics.Registry.(prometheus.Collector)
 	require.True(t, ok)
 	c.describe(t, library)

@@ -23,7 +23,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding/workload"
-	"example.com/platform/autoscale-operator/controller"
+	"example.com/platform/autoscale-operator/controller/guardindex"
 	"example.com/platform/autoscale-operator/test/env"
 	"example.com/platform/autoscale-operator/test/env/builders"
 	"example.com/platform/autoscale-operator/test/env/chart"
@@ -213,7 +213,7 @@ func (w *subject) enter(r request) {
 	}
 	enabled, err := workload.NewKinds(kinds.All)
 	require.NoError(w, err)
-	index := controller.GuardReconciler{Client: objects.Build(), Clock: clock.RealClock{}, KeepHPACounts: true, Kinds: enabled}
+	index := guardindex.Reconciler{Client: objects.Build(), Clock: clock.RealClock{}, KeepHPACounts: true, Kinds: enabled}
 	_, err = index.Reconcile(w.Context(), ctrl.Request{NamespacedName: client.ObjectKey{Name: w.namespace()}})
 	require.NoError(w, err)
 	var guards v1alpha1.ScaleGuardList

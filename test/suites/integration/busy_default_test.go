@@ -19,6 +19,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding/workload"
+	"example.com/platform/autoscale-operator/controller"
 	"example.com/platform/autoscale-operator/metrics/prometheus"
 	"example.com/platform/autoscale-operator/scaling"
 	"example.com/platform/autoscale-operator/test/env/builders"
@@ -37,7 +38,7 @@ func (w *workers) usePrometheus() *fixture.MetricServer {
 	var running sync.WaitGroup
 	running.Go(func() { _ = sampler.Run(w.Context()) })
 	w.Cleanup(running.Wait)
-	w.operator.Sampler = sampler
+	w.restartWith(func(o *controller.Options) { o.Sampler = sampler })
 
 	queue := builders.MakeMetricProfile(w.namespace + "-queue").Query("sum(queue_length{namespace=$namespace})").Obj()
 	jobs := builders.MakeMetricProfile(w.namespace + "-jobs").Obj()
@@ -112,7 +113,7 @@ func (w *workers) waitingForMarks() string {
 
 func (c *busyCluster) testWithoutMarks(t *testing.T) {
 	w := c.start(t, workload.Deployment, 10)
-	w.operator.Marker = nil
+	w.restartWith(withoutMarks)
 	w.needed, w.busy = 3, w.names()[:3]
 	w.passDeadline()
 	require.EqualValues(t, 10, w.replicas())
@@ -120,7 +121,7 @@ func (c *busyCluster) testWithoutMarks(t *testing.T) {
 
 	w.restart()
 	w.awaitReady(10)
-	w.operator.Marker = nil
+	w.restartWith(withoutMarks)
 	w.passDeadline()
 	require.EqualValues(t, 10, w.replicas(), "after a restart")
 
@@ -139,7 +140,7 @@ func (c *busyCluster) testWithoutMarks(t *testing.T) {
 
 func (c *busyCluster) testRolloutWithoutMarks(t *testing.T) {
 	w := c.start(t, workload.Deployment, 3)
-	w.operator.Marker = nil
+	w.restartWith(withoutMarks)
 	w.busy = w.names()[:1]
 	w.pauseRollout()
 	w.needed = 2

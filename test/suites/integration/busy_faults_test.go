@@ -20,6 +20,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding/workload"
+	"example.com/platform/autoscale-operator/controller"
 	"example.com/platform/autoscale-operator/metrics/prometheus"
 	"example.com/platform/autoscale-operator/scaling"
 	"example.com/platform/autoscale-operator/test/env/builders"
@@ -65,7 +66,7 @@ func (c *busyCluster) testManual(t *testing.T) {
 	}
 	a := script.Object[v1alpha1.AutoScaler](t, "busy-pods", "AutoScaler")
 	a.Spec.TargetRef.Name = "web"
-	w.operator.Sampler = workerProfiles{w}
+	w.restartWith(func(o *controller.Options) { o.Sampler = workerProfiles{w} })
 	w.edit(func(s *v1alpha1.AutoScalerSpec) { *s = a.Spec })
 
 	for _, work := range []struct{ waiting, running int32 }{{30, 8}, {0, 8}, {0, 1}, {0, 0}} {
@@ -142,7 +143,7 @@ func (c *busyCluster) testUndoneRollout(t *testing.T) {
 	w := c.start(t, workload.Deployment, 4)
 	first := w.pods()[w.names()[0]].Labels
 	isNewest := func() bool {
-		revision, err := w.workload().NewestRevision(t.Context(), w.operator.Arbiter.Live)
+		revision, err := w.workload().NewestRevision(t.Context(), w.operator.options.Arbiter.Live)
 		require.NoError(t, err)
 		return revision.Selector.Matches(labels.Set(first))
 	}

@@ -85,8 +85,9 @@ type workers struct {
 // operatorProcess is one life of the reconciler.
 type operatorProcess struct {
 	*controller.Reconciler
-	ctx  context.Context
-	kill context.CancelFunc
+	options controller.Options
+	ctx     context.Context
+	kill    context.CancelFunc
 	// writesLeft counts down to a kill, if it is positive.
 	writesLeft atomic.Int32
 }
@@ -139,15 +140,24 @@ func (w *workers) restart() {
 	var running sync.WaitGroup
 	running.Go(func() { _ = pods.Run(p.ctx) })
 	w.Cleanup(running.Wait)
-	p.Reconciler = controller.New(controller.Options{
+	p.options = controller.Options{
 		Client:   c,
 		Arbiter:  binding.NewArbiter(binding.ArbiterOptions{Live: c, Writer: c, Clock: &w.clock, Managers: managers, IsValid: spec.IsValid}),
 		Managers: managers, Events: &w.events, Limits: v1alpha1.DefaultLimits, Clock: &w.clock,
 		Kinds:   enabled,
-		Sampler: &syncSampler{}, Sources: []controller.Source{controller.MetricsAPISource(w)}, MetricsAPIs: v1alpha1.MetricsAPIs{Custom: true, External: true}, Pods: pods, Marker: pods,
-	})
+		Sampler: &syncSampler{}, APISampler: w, MetricsAPIs: v1alpha1.MetricsAPIs{Custom: true, External: true}, Pods: pods, Marker: pods,
+	}
+	p.Reconciler = controller.New(p.options)
 	w.operator = p
 }
+
+// restartWith replaces the reconciler by one with other options, and keeps the watch of the pods.
+func (w *workers) restartWith(change func(*controller.Options)) {
+	change(&w.operator.options)
+	w.operator.Reconciler = controller.New(w.operator.options)
+}
+
+func withoutMarks(o *controller.Options) { o.Marker = nil }
 
 // countWrites counts the patches of pods, and kills the process right after its last write.
 func (w *workers) countWrites(p *operatorProcess) roundTripper {
@@ -281,7 +291,7 @@ func (w *workers) awaitReady(count int32) {
 
 // watched returns the pods as the reconciler's watch has them, or none if it is not ready.
 func (w *workers) watched() []scaling.Pod {
-	pods, _ := w.operator.Pods.Pods(w.operator.ctx, w.key(), kubepods.Query{Selector: labels.Everything()})
+	pods, _ := w.operator.options.Pods.Pods(w.operator.ctx, w.key(), kubepods.Query{Selector: labels.Everything()})
 	return pods
 }
 

@@ -16,6 +16,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding/workload"
+	"example.com/platform/autoscale-operator/controller"
 	"example.com/platform/autoscale-operator/scaling"
 	"example.com/platform/autoscale-operator/test/env/builders"
 	"example.com/platform/autoscale-operator/test/env/kinds"
@@ -26,7 +27,7 @@ func (h *podsHarness) manageKind(kind workload.Kind, replicas int32, a *builders
 	h.Helper()
 	enabled, err := workload.NewKinds(kinds.All)
 	require.NoError(h, err)
-	h.reconciler.Kinds = enabled
+	h.restartWith(func(o *controller.Options) { o.Kinds = enabled })
 	h.create(kinds.New(kind, h.namespace, "web", replicas), a.Workload(kind, "web").Obj())
 }
 
@@ -79,7 +80,7 @@ func TestWorkInPods(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			h := newPodsHarness(t, withoutWebhooks)
-			h.reconciler.MetricsAPIs.Custom = true
+			h.restartWith(func(o *controller.Options) { o.MetricsAPIs.Custom = true })
 			h.manage(4, builders.MakeAutoScaler(h.namespace, "web").Source(jobsPerPod("1")))
 			h.edit(func(a *v1alpha1.AutoScaler) { a.Spec.PodWarmupSeconds = tc.warmup })
 			h.run(4, 2)

@@ -3,7 +3,6 @@
 package integration
 
 import (
-	"context"
 	"errors"
 	"testing"
 	"time"
@@ -16,7 +15,6 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
-	"example.com/platform/autoscale-operator/controller"
 	"example.com/platform/autoscale-operator/scaling"
 	"example.com/platform/autoscale-operator/test/env/builders"
 )
@@ -24,14 +22,14 @@ import (
 // claim claims the Deployment "web" for an AutoScaler with this UID, as admission does.
 func (h *harness) claim(a *builders.AutoScaler, uid string) *v1alpha1.ScaleBinding {
 	h.Helper()
-	b, err := h.reconciler.Arbiter.Claim(h.Context(), binding.NewClaimant(a.UID(uid).Obj(), "someone"))
+	b, err := h.options.Arbiter.Claim(h.Context(), binding.NewClaimant(a.UID(uid).Obj(), "someone"))
 	require.NoError(h, err)
 	return b
 }
 
 // checkClaim returns an error unless another AutoScaler could claim the Deployment.
 func (h *harness) checkClaim() error {
-	return h.reconciler.Arbiter.Check(h.Context(), binding.NewClaimant(h.autoscalerNamed("rival").UID("rival").Obj(), "someone"))
+	return h.options.Arbiter.Check(h.Context(), binding.NewClaimant(h.autoscalerNamed("rival").UID("rival").Obj(), "someone"))
 }
 
 func (h *harness) requireHeld(pending bool) {
@@ -79,7 +77,7 @@ func TestAClaimUnderWayCountsAsAliveForItsGrace(t *testing.T) {
 
 	h.requireHeld(true)
 	again := binding.NewClaimant(h.autoscaler().UID("second-attempt").Obj(), "someone")
-	assert.NoError(t, h.reconciler.Arbiter.Check(t.Context(), again), "a second attempt at the same name need not wait")
+	assert.NoError(t, h.options.Arbiter.Check(t.Context(), again), "a second attempt at the same name need not wait")
 	h.advance(-time.Hour)
 	assert.NoError(t, h.checkClaim(), "a claim dated far in the future gets no grace period")
 	h.advance(time.Hour + binding.GracePeriod + time.Second)
@@ -109,7 +107,7 @@ func TestAnUpdatesClaimIsNotFreedForWhatIsStillStored(t *testing.T) {
 	// Admission of dryRun: false claims before the update is stored.
 	update := binding.NewClaimant(h.get("web"), "someone")
 	update.AtAdmission = true
-	_, err := h.reconciler.Arbiter.Claim(t.Context(), update)
+	_, err := h.options.Arbiter.Claim(t.Context(), update)
 	require.NoError(t, err)
 
 	_, err = h.reconcile("web")
@@ -135,7 +133,7 @@ func TestInvariant_FC30_AnHPAThatTheCacheHasNotSeenIsFoundBeforeTheFirstWrite(t 
 	h := newHarness(t)
 	h.manage(2, h.autoscaler())
 	h.create(builders.HPA(h.namespace, "parallel", "web"))
-	h.reconciler.Managers = cachedManagers{Managers: h.reconciler.Managers}
+	h.findCached = func() error { return nil }
 	h.metrics.Value(900)
 
 	message := h.requireCondition(h.poll(), v1alpha1.ConditionBound, metav1.ConditionFalse, v1alpha1.ReasonConflictingHPA)
@@ -154,7 +152,7 @@ func TestFC30_TheLoserMakesNoScaleWrites(t *testing.T) {
 	h.create(h.autoscalerNamed("other").Obj())
 	h.metrics.Value(900)
 	winner, loser := "web", "other"
-	if h.reconciler.Arbiter.WaitsBefore(h.get("other"), h.get("web")) { // created within one second
+	if h.options.Arbiter.WaitsBefore(h.get("other"), h.get("web")) { // created within one second
 		winner, loser = "other", "web"
 	}
 
@@ -210,7 +208,7 @@ func TestOnlyTheOwnerThatWasSeenGoneIsRemoved(t *testing.T) {
 	h.claim(h.autoscalerNamed("rival"), "rival")
 	h.advance(binding.GracePeriod + time.Second) // only the UID check protects the new claim now
 
-	_, err := h.reconciler.Arbiter.ReleaseStale(t.Context(), h.namespace, "web", "the UID that web had")
+	_, err := h.options.Arbiter.ReleaseStale(t.Context(), h.namespace, "web", "the UID that web had")
 
 	require.NoError(t, err)
 	assert.Equal(t, types.UID("rival"), h.binding().Spec.OwnerUID)
@@ -224,7 +222,7 @@ func TestAnInvalidSpecDoesNotForgetAClaimToReap(t *testing.T) {
 	h.create(a)
 	stray := h.get("web")
 	stray.Spec.TargetRef.Name = "api"
-	_, err := h.reconciler.Arbiter.Claim(t.Context(), binding.NewClaimant(stray, "someone"))
+	_, err := h.options.Arbiter.Claim(t.Context(), binding.NewClaimant(stray, "someone"))
 	require.NoError(t, err)
 
 	result, err := h.reconcile("web")
@@ -255,19 +253,11 @@ func TestAnInvalidSpecKeepsItsClaimAndTheGuardClosedUntilItIsPaused(t *testing.T
 	assert.Equal(t, v1alpha1.GuardOpen, h.requireOwner("web", v1alpha1.PhaseHeld).Spec.Guard)
 }
 
-// cachedManagers finds nothing in its cache, and may fail.
-type cachedManagers struct {
-	controller.Managers
-	err error
-}
-
-func (m cachedManagers) Find(context.Context, string, string) error { return m.err }
-
 var errWatch = errors.New("watching scaledobjects: forbidden")
 
 func TestFC38_AKindThatCannotBeLookedUpIsToldAndStopsNoOwner(t *testing.T) {
 	h := bound(t)
-	h.reconciler.Managers = cachedManagers{h.reconciler.Managers, errWatch}
+	h.findCached = func() error { return errWatch }
 	h.metrics.Value(900)
 
 	message := h.requireCondition(h.poll(), v1alpha1.ConditionBound, metav1.ConditionTrue, v1alpha1.ReasonManagersUnknown)
@@ -283,7 +273,7 @@ func TestFC38_AKindThatCannotBeLookedUpIsToldAndStopsNoOwner(t *testing.T) {
 func TestFC38_AKindThatCannotBeLookedUpConfirmsNoNewOwner(t *testing.T) {
 	h := newHarness(t)
 	h.manage(2, h.autoscaler())
-	h.reconciler.Managers = cachedManagers{h.reconciler.Managers, errWatch}
+	h.findCached = func() error { return errWatch }
 	h.metrics.Value(900)
 
 	_, err := h.reconcile("web")

@@ -19,6 +19,7 @@ import (
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/binding/workload"
+	"example.com/platform/autoscale-operator/controller"
 	"example.com/platform/autoscale-operator/test/env/builders"
 )
 
@@ -334,38 +335,38 @@ func TestAnUnrecordedWriteOfOursIsFoundWhereNobodyOwnsTheCount(t *testing.T) {
 func TestFC56_AnEvaluationWaitsForTheCacheToSeeTheLastWrite(t *testing.T) {
 	h := newHarness(t)
 	h.manage(2, h.autoscaler().Steps(2, 1))
-	cached := h.reconciler.Client
-	stale := staleDeployment{cached, h.getDeployment()}
+	cache, old := &staleDeployment{Client: h.options.Client}, h.getDeployment()
+	h.restartWith(func(o *controller.Options) { o.Client = cache })
 	h.metrics.Value(800)
 	h.poll()
 	writes := h.statusWrites.Load()
 
-	h.reconciler.Client = stale
+	cache.old = old
 	h.advance(pollInterval) // the next step is due
 	result, err := h.reconcile("web")
 	require.NoError(t, err)
 	assert.Equal(t, time.Second, result.RequeueAfter)
 	assert.Equal(t, writes, h.statusWrites.Load())
 
-	h.reconciler.Client = cached
+	cache.old = nil
 	h.advance(time.Second)
 	assert.Nil(t, h.poll().Status.Contention, "a stale count is not contention")
 	assert.Equal(t, int32(6), h.replicas())
 
-	h.reconciler.Client = stale
+	cache.old = old
 	h.advance(time.Minute) // a cache this stale is reported
 	h.requireCondition(h.poll(), v1alpha1.ConditionAbleToScale, metav1.ConditionFalse, v1alpha1.ReasonScaleConflict)
 	assert.Equal(t, int32(6), h.replicas())
 }
 
-// staleDeployment is a cache that returns an old Deployment.
+// staleDeployment is a cache that returns an old Deployment, if it has one.
 type staleDeployment struct {
 	client.Client
 	old *appsv1.Deployment
 }
 
-func (c staleDeployment) Get(ctx context.Context, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
-	if d, ok := obj.(*appsv1.Deployment); ok {
+func (c *staleDeployment) Get(ctx context.Context, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
+	if d, ok := obj.(*appsv1.Deployment); ok && c.old != nil {
 		c.old.DeepCopyInto(d)
 		return nil
 	}

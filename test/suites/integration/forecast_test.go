@@ -13,6 +13,7 @@ import (
 	"k8s.io/utils/clock"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/controller"
 	"example.com/platform/autoscale-operator/metrics/prometheus"
 	"example.com/platform/autoscale-operator/test/env/builders"
 	"example.com/platform/autoscale-operator/test/env/promserver/promtest"
@@ -24,7 +25,7 @@ func TestReplicasAreAddedBeforeTheLoadGrowsAsOnTheDaysBefore(t *testing.T) {
 	require.NoError(t, err)
 	sampler := prometheus.NewSampler(source, prometheus.SamplerOptions{Clock: clock.RealClock{}, Jitter: func() float64 { return 0 }})
 	go func() { _ = sampler.Run(t.Context()) }()
-	h.reconciler = h.newReconciler(newClient(t, h.roundTrip), sampler, h.events)
+	h.restartWith(func(o *controller.Options) { o.Sampler = sampler })
 
 	// In 90 seconds the load grows from 200 to 800, as it did on every previous day.
 	query := fmt.Sprintf("vector(200) + 600 * ((time() - %d) %% 86400 < bool 43200)", time.Now().Add(90*time.Second-365*24*time.Hour).Unix())

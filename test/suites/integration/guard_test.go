@@ -20,7 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/controller"
+	"example.com/platform/autoscale-operator/controller/guardindex"
 	"example.com/platform/autoscale-operator/test/env"
 	"example.com/platform/autoscale-operator/test/env/builders"
 )
@@ -293,7 +293,7 @@ func TestFC42_LabelsExemptNothing(t *testing.T) {
 func TestTheIndexOfANamespaceThatIsBeingDeletedIsLeftAlone(t *testing.T) {
 	h := bound(t)
 	h.delete(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: h.namespace}})
-	r := controller.GuardReconciler{Client: admin, Clock: h.clock}
+	r := guardindex.Reconciler{Client: admin, Clock: h.clock}
 	result, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: types.NamespacedName{Name: h.namespace}})
 	require.NoError(t, err, "an error would be retried forever")
 	assert.Zero(t, result.RequeueAfter)

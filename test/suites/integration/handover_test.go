@@ -117,7 +117,7 @@ func TestAHolderThatComesBackUnderItsNameStandsInLine(t *testing.T) {
 	h.delete(h.get("web"))
 	h.create(h.waiter("web").Obj())
 	first, second := "other", "web"
-	if h.reconciler.Arbiter.WaitsBefore(h.get("web"), h.get("other")) { // created within one second
+	if h.options.Arbiter.WaitsBefore(h.get("web"), h.get("other")) { // created within one second
 		first, second = "web", "other"
 	}
 

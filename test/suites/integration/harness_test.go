@@ -44,6 +44,7 @@ type harness struct {
 	clock      *clocktesting.FakePassiveClock
 	events     *recordedEvents
 	reconciler *controller.Reconciler
+	options    controller.Options
 	sampler    *syncSampler
 	// scaleWrites and statusWrites count what the reconciler writes.
 	scaleWrites, statusWrites atomic.Int32
@@ -51,6 +52,8 @@ type harness struct {
 	before func(name string) error
 	// afterSample runs once, between the samples and the decision.
 	afterSample func()
+	// findCached replaces the lookup of other replica managers in the cache, if it is set.
+	findCached func() error
 }
 
 // newHarness creates a namespace with these labels.
@@ -67,7 +70,7 @@ func newHarness(t *testing.T, labels ...string) *harness {
 }
 
 func (h *harness) setPlatformLimit(replicas int32) {
-	h.reconciler.Limits = v1alpha1.Limits{MaxReplicas: replicas}
+	h.restartWith(func(o *controller.Options) { o.Limits = v1alpha1.Limits{MaxReplicas: replicas} })
 }
 
 // restart replaces the reconciler, dropping its in-memory state.
@@ -76,18 +79,39 @@ func (h *harness) restart() {
 	source, err := prometheus.NewClient([]prometheus.Endpoint{{Name: "main", URL: h.metrics.URL()}}, h.clock.Now)
 	require.NoError(h, err)
 	h.sampler = &syncSampler{h: h, source: source, queries: map[prometheus.Subscriber][]prometheus.MetricQuery{}}
-	h.reconciler = h.newReconciler(newClient(h.T, h.roundTrip), h.sampler, h.events)
+	h.options = h.optionsFor(newClient(h.T, h.roundTrip))
+	h.restartWith(func(o *controller.Options) { o.Sampler = h.sampler })
 }
 
-func (h *harness) newReconciler(c client.Client, sampler controller.Sampler, events controller.EventRecorder) *controller.Reconciler {
+// restartWith replaces the reconciler by one with other options.
+func (h *harness) restartWith(change func(*controller.Options)) {
+	change(&h.options)
+	h.reconciler = controller.New(h.options)
+}
+
+// optionsFor returns options without a sampler.
+func (h *harness) optionsFor(c client.Client) controller.Options {
 	h.Helper()
 	managers, err := binding.NewManagers(binding.ManagersOptions{Cached: c, Live: c})
 	require.NoError(h, err)
-	return controller.New(controller.Options{
+	return controller.Options{
 		Client:   c,
 		Arbiter:  binding.NewArbiter(binding.ArbiterOptions{Live: c, Writer: c, Clock: h.clock, Managers: managers, IsValid: spec.IsValid}),
-		Managers: managers, Sampler: sampler, Events: events, Limits: v1alpha1.DefaultLimits, Clock: h.clock,
-	})
+		Managers: cachedManagers{managers, h}, Events: h.events, Limits: v1alpha1.DefaultLimits, Clock: h.clock,
+	}
+}
+
+// cachedManagers lets a test decide what their cache has.
+type cachedManagers struct {
+	*binding.Managers
+	h *harness
+}
+
+func (m cachedManagers) Find(ctx context.Context, namespace, target string) error {
+	if m.h.findCached != nil {
+		return m.h.findCached()
+	}
+	return m.Managers.Find(ctx, namespace, target)
 }
 
 type recordedEvents struct {

@@ -31,7 +31,7 @@ func TestEditedBounds(t *testing.T) {
 	t.Run("the minimum does not wait for the first sample", func(t *testing.T) {
 		h := newHarness(t)
 		h.manage(1, h.autoscaler().Bounds(16, 20).Steps(2, 2))
-		h.reconciler.Sampler.(*syncSampler).pendingProfile = h.get("web").Spec.Metrics[0].MetricProfileRef
+		h.sampler.pendingProfile = h.get("web").Spec.Metrics[0].MetricProfileRef
 		h.poll()
 		assert.EqualValues(t, 16, h.replicas())
 	})

@@ -166,6 +166,6 @@ func TestALiveLookGoesThroughAllPages(t *testing.T) {
 		})
 	}
 	require.NoError(t, creates.Wait())
-	assert.ErrorContains(t, h.reconciler.Arbiter.Managers.FindLive(t.Context(), h.namespace, "web-500"), "hpa-500")
-	assert.NoError(t, h.reconciler.Arbiter.Managers.FindLive(t.Context(), h.namespace, "none"))
+	assert.ErrorContains(t, h.options.Arbiter.Managers.FindLive(t.Context(), h.namespace, "web-500"), "hpa-500")
+	assert.NoError(t, h.options.Arbiter.Managers.FindLive(t.Context(), h.namespace, "none"))
 }

@@ -49,7 +49,7 @@ func TestCountInTheStatus(t *testing.T) {
 			h.metrics.Empty()
 			h.restart()
 			if previous := (binding.PreviousLeader{LastSeen: h.clock.Now()}); tc.leaderSeen {
-				h.reconciler.Arbiter.PreviousLeader = func() binding.PreviousLeader { return previous }
+				h.options.Arbiter.PreviousLeader = func() binding.PreviousLeader { return previous }
 			}
 
 			h.pollFor(time.Minute)

@@ -41,7 +41,7 @@ type podsHarness struct {
 func newPodsHarness(t *testing.T, labels ...string) *podsHarness {
 	t.Helper()
 	h := &podsHarness{harness: newHarness(t, labels...)}
-	h.reconciler.Pods, h.reconciler.Sources = h, []controller.Source{controller.MetricsAPISource(h)}
+	h.restartWith(func(o *controller.Options) { o.Pods, o.APISampler = h, h })
 	return h
 }
 

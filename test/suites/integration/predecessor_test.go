@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/controller"
+	"example.com/platform/autoscale-operator/controller/guardindex"
 	"example.com/platform/autoscale-operator/test/env/builders"
 	"example.com/platform/autoscale-operator/test/env/crds"
 )
@@ -24,7 +24,7 @@ import (
 // syncGuard writes the namespace's ScaleGuard, and waits until the API server enforces it.
 func (h *harness) syncGuard(closed bool) {
 	h.Helper()
-	r := controller.GuardReconciler{Client: admin, Clock: h.clock}
+	r := guardindex.Reconciler{Client: admin, Clock: h.clock}
 	_, err := r.Reconcile(h.Context(), ctrl.Request{NamespacedName: types.NamespacedName{Name: h.namespace}})
 	require.NoError(h, err)
 	h.awaitGuard("web", closed)

@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/controller"
 )
 
 // limits configures the simulated AutoScaler.
@@ -106,7 +107,8 @@ func (s *simulation) start() {
 		s.writes = append(s.writes, scaleWrite{s.clock.Now(), s.count, to, s.process})
 		s.count = to
 	}}
-	s.reconciler = s.newReconciler(newClient(s.T, s.faults.roundTrip), &loadSampler{s, s.faults}, s.faults)
+	s.options = s.optionsFor(newClient(s.T, s.faults.roundTrip))
+	s.restartWith(func(o *controller.Options) { o.Sampler, o.Events = &loadSampler{s, s.faults}, s.faults })
 }
 
 // evaluate reconciles once with a fault in the nth call, or no fault if n is negative.

@@ -77,7 +77,7 @@ func TestSlowScaleWrite(t *testing.T) {
 		h := bound(t)
 		h.restart()
 		writesEnd := h.clock.Now().Add(30 * time.Second)
-		h.reconciler.Arbiter.PreviousLeader = func() binding.PreviousLeader { return binding.PreviousLeader{WritesEnd: writesEnd} }
+		h.options.Arbiter.PreviousLeader = func() binding.PreviousLeader { return binding.PreviousLeader{WritesEnd: writesEnd} }
 		h.metrics.Value(500)
 		h.poll()
 		require.Equal(t, int32(5), h.replicas(), "an owner that stays does not wait")

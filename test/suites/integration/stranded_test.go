@@ -3,6 +3,7 @@
 package integration
 
 import (
+	"errors"
 	"strings"
 	"testing"
 	"time"
@@ -11,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -20,6 +22,7 @@ import (
 	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/controller"
+	"example.com/platform/autoscale-operator/controller/guardindex"
 	"example.com/platform/autoscale-operator/scaling"
 	"example.com/platform/autoscale-operator/test/env/builders"
 	"example.com/platform/autoscale-operator/test/env/crds"
@@ -51,7 +54,7 @@ func (h *harness) setPaused(paused bool) {
 // closeGuard writes the namespace's ScaleGuard, and waits until the API server goes by it.
 func (h *harness) closeGuard() {
 	h.Helper()
-	r := controller.GuardReconciler{Client: admin, Clock: h.clock}
+	r := guardindex.Reconciler{Client: admin, Clock: h.clock}
 	_, err := r.Reconcile(h.Context(), ctrl.Request{NamespacedName: client.ObjectKey{Name: h.namespace}})
 	require.NoError(h, err)
 	environment.AwaitScaleGuards(h, h.namespace)
@@ -177,11 +180,11 @@ func TestLeavingAnIdleWorkload(t *testing.T) {
 	})
 	t.Run("waits for the previous leader's write of 0", func(t *testing.T) {
 		h := busyWorker(t)
-		_, err := h.reconciler.Arbiter.SetZero(t.Context(), h.binding(), binding.Zero{Idle: true})
+		_, err := h.options.Arbiter.SetZero(t.Context(), h.binding(), binding.Zero{Idle: true})
 		require.NoError(t, err)
 		h.restart()
 		previous := binding.PreviousLeader{WritesEnd: h.clock.Now().Add(pollInterval)}
-		h.reconciler.Arbiter.PreviousLeader = func() binding.PreviousLeader { return previous }
+		h.options.Arbiter.PreviousLeader = func() binding.PreviousLeader { return previous }
 		h.remove("web")
 		h.scaleAs(0, binding.FieldManager)
 		h.advance(pollInterval)
@@ -416,7 +419,7 @@ func TestWhatKeepsACountFromTakingEffect(t *testing.T) {
 		g := &guarded{harness: newHarness(t, withoutWebhooks), kind: kind}
 		enabled, err := workload.NewKinds([]workload.Kind{kind})
 		require.NoError(t, err)
-		g.reconciler.Kinds = enabled
+		g.restartWith(func(o *controller.Options) { o.Kinds = enabled })
 		profile := &v1alpha1.MetricProfile{ObjectMeta: metav1.ObjectMeta{Name: g.profile("total")}}
 		require.NoError(t, admin.Patch(t.Context(), profile, mergePatch(`{"spec":{"targetKinds":[%q]}}`, kind.Kind)))
 		g.metrics.Value(600)
@@ -450,6 +453,8 @@ func TestWhatKeepsACountFromTakingEffect(t *testing.T) {
 	})
 	t.Run("is named if a StatefulSet waits for an unready pod", func(t *testing.T) {
 		g := manage(t, kinds.StatefulSet)
+		watch := &podsHarness{listErr: apierrors.NewForbidden(corev1.Resource("pods"), "", errors.New("no right"))}
+		g.restartWith(func(o *controller.Options) { o.Pods = watch })
 		report := func(pods, ready int) {
 			require.NoError(t, admin.Status().Patch(t.Context(), g.object(-1), mergePatch(`{"status":{"replicas":%d,"readyReplicas":%d}}`, pods, ready)))
 		}
@@ -459,7 +464,7 @@ func TestWhatKeepsACountFromTakingEffect(t *testing.T) {
 			a := g.pollFor(2 * pollInterval)
 			require.Nil(t, meta.FindStatusCondition(a.Status.Conditions, v1alpha1.ConditionScalingEffective), "pods start one by one")
 		}
-		g.reconciler.Pods = &podsHarness{pods: []scaling.Pod{{Name: "web-3", Crashed: true}}}
+		watch.pods, watch.listErr = []scaling.Pod{{Name: "web-3", Crashed: true}}, nil
 		g.requireCondition(g.pollFor(time.Minute), v1alpha1.ConditionScalingEffective, metav1.ConditionFalse, v1alpha1.ReasonBlockedByUnreadyPod)
 		report(6, 6)
 		assert.Nil(t, meta.FindStatusCondition(g.next().Status.Conditions, v1alpha1.ConditionScalingEffective))

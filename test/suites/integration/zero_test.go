@@ -162,7 +162,7 @@ func TestIdleWorkload(t *testing.T) {
 		h := idleWorker(t)
 		cpu := h.autoscaler().Utilization(v1alpha1.ResourceCPU, 60).Obj().Spec.Metrics[1]
 		noPods := &podsHarness{harness: h}
-		h.reconciler.Pods, h.reconciler.Sources = noPods, []controller.Source{controller.MetricsAPISource(noPods)}
+		h.restartWith(func(o *controller.Options) { o.Pods, o.APISampler = noPods, noPods })
 		h.edit(func(a *v1alpha1.AutoScaler) { a.Spec.Metrics = append(a.Spec.Metrics, cpu) })
 		a := h.pollFor(2 * zeroMaxAge)
 		h.requireIdle(a)
@@ -234,11 +234,11 @@ func TestIdleWorkload(t *testing.T) {
 	})
 	t.Run("wakes under a new owner if the previous leader's write of 0 arrives late", func(t *testing.T) {
 		h := busyWorker(t)
-		_, err := h.reconciler.Arbiter.SetZero(t.Context(), h.binding(), binding.Zero{Idle: true})
+		_, err := h.options.Arbiter.SetZero(t.Context(), h.binding(), binding.Zero{Idle: true})
 		require.NoError(t, err)
 		h.restart()
 		previous := binding.PreviousLeader{WritesEnd: h.clock.Now().Add(pollInterval)}
-		h.reconciler.Arbiter.PreviousLeader = func() binding.PreviousLeader { return previous }
+		h.options.Arbiter.PreviousLeader = func() binding.PreviousLeader { return previous }
 		h.remove("web")
 		h.create(h.queueWorker("web").Obj())
 		h.poll()

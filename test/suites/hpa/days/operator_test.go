@@ -85,7 +85,7 @@ func (o *operator) run(ctx context.Context) error {
 	return mgr.Start(ctx)
 }
 
-// Eventf implements controller.EventRecorder.
+// Eventf records an event of the operator.
 func (o *operator) Eventf(_, _ runtime.Object, eventType, reason, _, note string, args ...any) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
