@@ -34,13 +34,13 @@ type ArbiterOptions struct {
 	Clock  clock.PassiveClock
 	// Managers returns a *ManagerError if another replica manager scales a workload.
 	Managers interface {
-		FindLive(ctx context.Context, namespace, target string) error
+		FindLive(ctx context.Context, namespace string, target workload.Key) error
 	}
 	// IsValid reports whether the controller can evaluate an AutoScaler. An invalid one does not
 	// wait for a count, and loses a claim that was never confirmed.
 	IsValid func(a *v1alpha1.AutoScaler) bool
 	// Departed is Managers.LastSeen, or nil.
-	Departed func(namespace, target string) *ManagerError
+	Departed func(namespace string, target workload.Key) *ManagerError
 	// PreviousLeader is nil without leader election.
 	PreviousLeader func() PreviousLeader
 }
@@ -49,8 +49,7 @@ type ArbiterOptions struct {
 type Claimant struct {
 	Namespace, Name string
 	UID             types.UID
-	// Target is the workload's key, which for a Deployment is its name.
-	Target string
+	Target          workload.Key
 	// TargetAPIVersion is that of the AutoScaler's targetRef.
 	TargetAPIVersion string
 	// User is the user who requests the claim.
@@ -66,7 +65,7 @@ type Claimant struct {
 func NewClaimant(a *v1alpha1.AutoScaler, user string) Claimant {
 	return Claimant{
 		Namespace: a.Namespace, Name: a.Name, UID: a.UID, User: user,
-		Target: string(workload.KeyOf(a.Spec.TargetRef)), TargetAPIVersion: a.Spec.TargetRef.APIVersion,
+		Target: workload.KeyOf(a.Spec.TargetRef), TargetAPIVersion: a.Spec.TargetRef.APIVersion,
 	}
 }
 
@@ -74,7 +73,7 @@ func keyOf(b *v1alpha1.ScaleBinding) workload.Key { return workload.KeyOf(b.Spec
 
 // Check returns a *HeldError if Claim would return one. It writes nothing.
 func (a *Arbiter) Check(ctx context.Context, c Claimant) error {
-	b, err := a.get(ctx, c.Namespace, c.Target)
+	b, err := a.get(ctx, c.Namespace, c.Target.BindingName())
 	if err != nil || b == nil {
 		return err
 	}
@@ -101,7 +100,7 @@ func (a *Arbiter) Claim(ctx context.Context, c Claimant) (*v1alpha1.ScaleBinding
 	}
 	var claimed *v1alpha1.ScaleBinding
 	err := retry.OnError(retry.DefaultRetry, isWriteConflict, func() error {
-		b, err := a.get(ctx, c.Namespace, c.Target)
+		b, err := a.get(ctx, c.Namespace, c.Target.BindingName())
 		if err != nil {
 			return err
 		}
@@ -109,7 +108,7 @@ func (a *Arbiter) Claim(ctx context.Context, c Claimant) (*v1alpha1.ScaleBinding
 			claimed, err = a.create(ctx, c)
 			return err
 		}
-		if string(keyOf(b)) != c.Target {
+		if keyOf(b) != c.Target {
 			claimed, err = a.replace(ctx, b, c)
 			return err
 		}
@@ -144,9 +143,8 @@ func isWriteConflict(err error) bool {
 	return apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err)
 }
 
-// get returns the binding with the name that a workload's would have. It may be another workload's.
-func (a *Arbiter) get(ctx context.Context, namespace, target string) (*v1alpha1.ScaleBinding, error) {
-	name := workload.Key(target).BindingName()
+// get reads a binding live. One with the name of a workload's binding may be another workload's.
+func (a *Arbiter) get(ctx context.Context, namespace, name string) (*v1alpha1.ScaleBinding, error) {
 	var b v1alpha1.ScaleBinding
 	err := a.Live.Get(ctx, types.NamespacedName{Namespace: namespace, Name: name}, &b)
 	switch {
@@ -165,10 +163,9 @@ func (a *Arbiter) get(ctx context.Context, namespace, target string) (*v1alpha1.
 }
 
 func (a *Arbiter) create(ctx context.Context, c Claimant) (*v1alpha1.ScaleBinding, error) {
-	target := workload.Key(c.Target)
 	b := &v1alpha1.ScaleBinding{
-		ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace, Name: target.BindingName()},
-		Spec:       v1alpha1.ScaleBindingSpec{TargetRef: target.Reference(c.TargetAPIVersion)},
+		ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace, Name: c.Target.BindingName()},
+		Spec:       v1alpha1.ScaleBindingSpec{TargetRef: c.Target.Reference(c.TargetAPIVersion)},
 	}
 	a.setOwner(b, c)
 	if err := a.Writer.Create(ctx, b); err != nil {

@@ -9,11 +9,13 @@ import (
 	"k8s.io/utils/ptr"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding/workload"
 )
 
 // Ownership is a confirmed claim, as a decision about the replica count was based on it.
 type Ownership struct {
-	Namespace, Target   string
+	Namespace           string
+	Target              workload.Key
 	OwnerUID, TargetUID types.UID
 	// Epoch is the fencing token.
 	Epoch int64
@@ -24,14 +26,14 @@ type Ownership struct {
 // OwnershipOf returns the ownership that a confirmed binding stands for.
 func OwnershipOf(b *v1alpha1.ScaleBinding) Ownership {
 	return Ownership{
-		Namespace: b.Namespace, Target: string(keyOf(b)), Idle: b.Spec.Idle,
+		Namespace: b.Namespace, Target: keyOf(b), Idle: b.Spec.Idle,
 		OwnerUID: b.Spec.OwnerUID, TargetUID: b.Spec.TargetUID, Epoch: b.Spec.Epoch,
 	}
 }
 
 // Verify reads the binding live and returns ErrOwnershipLost if it changed.
 func (a *Arbiter) Verify(ctx context.Context, o Ownership) error {
-	b, err := a.get(ctx, o.Namespace, o.Target)
+	b, err := a.get(ctx, o.Namespace, o.Target.BindingName())
 	if err != nil {
 		return err
 	}
@@ -52,7 +54,7 @@ func (a *Arbiter) Confirm(ctx context.Context, b *v1alpha1.ScaleBinding, target 
 	if err := a.checkEarlierWrites(b); err != nil {
 		return nil, err
 	}
-	if err := a.Managers.FindLive(ctx, b.Namespace, string(keyOf(b))); err != nil {
+	if err := a.Managers.FindLive(ctx, b.Namespace, keyOf(b)); err != nil {
 		return nil, err
 	}
 	reason := "confirmed"
@@ -62,7 +64,7 @@ func (a *Arbiter) Confirm(ctx context.Context, b *v1alpha1.ScaleBinding, target 
 	next := b.DeepCopy()
 	next.Spec.TargetUID = target
 	if b.Spec.TargetUID == "" && a.Departed != nil {
-		next.Spec.Predecessor = latestPredecessor(b.Spec.Predecessor, a.Departed(b.Namespace, string(keyOf(b))))
+		next.Spec.Predecessor = latestPredecessor(b.Spec.Predecessor, a.Departed(b.Namespace, keyOf(b)))
 	}
 	return a.update(ctx, b, next, v1alpha1.PhaseHeld, guard, reason)
 }
@@ -115,8 +117,8 @@ func (a *Arbiter) update(ctx context.Context, b, next *v1alpha1.ScaleBinding, ph
 
 // ReleaseStale releases a binding if [Arbiter.Abandoned] returns it. While the claim is in its grace period,
 // it returns the rest of that.
-func (a *Arbiter) ReleaseStale(ctx context.Context, namespace, target string, owner types.UID) (time.Duration, error) {
-	b, wait, err := a.Abandoned(ctx, namespace, target, owner)
+func (a *Arbiter) ReleaseStale(ctx context.Context, namespace, name string, owner types.UID) (time.Duration, error) {
+	b, wait, err := a.Abandoned(ctx, namespace, name, owner)
 	if b == nil {
 		return wait, err
 	}
@@ -124,10 +126,10 @@ func (a *Arbiter) ReleaseStale(ctx context.Context, namespace, target string, ow
 }
 
 // Abandoned reads a binding live, and returns it if its owner still is the given one and no longer asks for
-// the workload. While the claim is in its grace period, it returns the rest of that instead. The target may
-// also be the name of the binding. It completes a release that was not recorded.
-func (a *Arbiter) Abandoned(ctx context.Context, namespace, target string, owner types.UID) (*v1alpha1.ScaleBinding, time.Duration, error) {
-	b, err := a.get(ctx, namespace, target)
+// the workload. While the claim is in its grace period, it returns the rest of that instead. It completes a
+// release that was not recorded.
+func (a *Arbiter) Abandoned(ctx context.Context, namespace, name string, owner types.UID) (*v1alpha1.ScaleBinding, time.Duration, error) {
+	b, err := a.get(ctx, namespace, name)
 	switch {
 	case err != nil || b == nil:
 		return nil, 0, err

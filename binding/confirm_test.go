@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/test/env/fakeapi"
 )
 
@@ -51,8 +52,8 @@ func guardIsOpen(f *fixture)        { f.binding.Spec.Guard = v1alpha1.GuardOpen 
 func workloadIsReplaced(f *fixture) { f.binding.Spec.TargetUID = "old-uid" }
 
 func hpaHasDeparted(f *fixture) {
-	f.Departed = func(namespace, target string) *ManagerError {
-		assert.Equal(f.t, "shop/web", namespace+"/"+target)
+	f.Departed = func(namespace string, target workload.Key) *ManagerError {
+		assert.Equal(f.t, "shop/web", namespace+"/"+string(target))
 		return errOldHPA
 	}
 }
@@ -219,7 +220,7 @@ func TestYield(t *testing.T) {
 
 func TestHasPredecessor(t *testing.T) {
 	recorded := func(f *fixture) { f.binding.Spec.Predecessor = oldHPAReference }
-	noneDeparted := func(f *fixture) { f.Departed = func(string, string) *ManagerError { return nil } }
+	noneDeparted := func(f *fixture) { f.Departed = func(string, workload.Key) *ManagerError { return nil } }
 	for name, tc := range map[string]struct {
 		given []change
 		want  bool

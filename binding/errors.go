@@ -21,28 +21,29 @@ type Conflict interface {
 
 // HeldError reports another AutoScaler that owns the replica count, or will.
 type HeldError struct {
-	Namespace, Target, Holder string
+	Namespace string
+	Target    workload.Key
+	Holder    string
 	// Pending: the holder has claimed the count, and may not be stored yet.
 	Pending bool
 	// Next: the count is free, but the holder was created earlier and will claim it.
 	Next bool
-	// Other is the key of the holder's workload if that is not Target, but its ScaleBinding has the same name.
-	Other string
+	// Other is the holder's workload if that is not Target, but its ScaleBinding has the same name.
+	Other workload.Key
 }
 
 // Reason implements Conflict.
 func (e *HeldError) Reason() string {
-	target := workload.Key(e.Target)
 	switch {
 	case e.Other != "":
 		return fmt.Sprintf("the ScaleBinding of %s would be named %q, like that of %s, which AutoScaler %q scales",
-			target.Describe(), target.BindingName(), workload.Key(e.Other).Describe(), e.Holder)
+			e.Target.Describe(), e.Target.BindingName(), e.Other.Describe(), e.Holder)
 	case e.Next:
-		return fmt.Sprintf("AutoScaler %q was created earlier and will scale %s", e.Holder, target.Describe())
+		return fmt.Sprintf("AutoScaler %q was created earlier and will scale %s", e.Holder, e.Target.Describe())
 	case e.Pending:
-		return fmt.Sprintf("AutoScaler %q is being created for %s", e.Holder, target.Describe())
+		return fmt.Sprintf("AutoScaler %q is being created for %s", e.Holder, e.Target.Describe())
 	}
-	return fmt.Sprintf("AutoScaler %q already scales %s", e.Holder, target.Describe())
+	return fmt.Sprintf("AutoScaler %q already scales %s", e.Holder, e.Target.Describe())
 }
 
 func (e *HeldError) Error() string {
@@ -57,8 +58,9 @@ func (e *HeldError) Error() string {
 
 // ManagerError reports another replica manager of a workload, such as an HPA.
 type ManagerError struct {
-	Namespace, Target string
-	Kind, Name        string
+	Namespace  string
+	Target     workload.Key
+	Kind, Name string
 	// Resource is the kind as kubectl accepts it.
 	Resource string
 	// CreatedBy is the kind and name of the object that would create the manager again, or empty.
@@ -69,7 +71,7 @@ type ManagerError struct {
 
 // Reason implements Conflict.
 func (e *ManagerError) Reason() string {
-	return fmt.Sprintf("%s %q already scales %s", e.Kind, e.Name, workload.Key(e.Target).Describe())
+	return fmt.Sprintf("%s %q already scales %s", e.Kind, e.Name, e.Target.Describe())
 }
 
 const (
@@ -112,9 +114,8 @@ func solution(namespace, resource, name string) string {
 }
 
 // qualified names a workload in an error for the log.
-func qualified(namespace, target string) string {
-	key := workload.Key(target)
-	return fmt.Sprintf("%s %s/%s", key.Kind(), namespace, key.Name())
+func qualified(namespace string, target workload.Key) string {
+	return fmt.Sprintf("%s %s/%s", target.Kind(), namespace, target.Name())
 }
 
 // InvalidBindingError reports a ScaleBinding that was changed by hand and cannot be used.

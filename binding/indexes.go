@@ -43,9 +43,18 @@ func IndexProfiles(obj client.Object) []string {
 	return names
 }
 
-// IndexHPA is the function of the index ManagerTarget for HorizontalPodAutoscalers. One that is
-// being deleted has no target.
-func IndexHPA(obj client.Object) []string {
+// IndexHPA is the function of the index ManagerTarget for HorizontalPodAutoscalers.
+func IndexHPA(obj client.Object) []string { return indexValues(HPATargets(obj)) }
+
+func indexValues(keys []workload.Key) (values []string) {
+	for _, key := range keys {
+		values = append(values, string(key))
+	}
+	return values
+}
+
+// HPATargets returns the workload of a HorizontalPodAutoscaler. One that is being deleted has none.
+func HPATargets(obj client.Object) []workload.Key {
 	hpa, ok := obj.(*autoscalingv2.HorizontalPodAutoscaler)
 	if !ok || hpa.DeletionTimestamp != nil {
 		return nil
@@ -55,5 +64,5 @@ func IndexHPA(obj client.Object) []string {
 	if err != nil {
 		return nil
 	}
-	return []string{string(workload.ManagedKey(gv.WithKind(ref.Kind).GroupKind(), ref.Name))}
+	return []workload.Key{workload.ManagedKey(gv.WithKind(ref.Kind).GroupKind(), ref.Name)}
 }

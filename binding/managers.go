@@ -43,7 +43,7 @@ type Managers struct {
 	departed *utilcache.LRUExpireCache
 
 	mu        sync.RWMutex // guards what follows, and the state of the kinds
-	listeners []func(namespace, target string)
+	listeners []func(namespace string, target workload.Key)
 }
 
 // ManagersOptions are the dependencies of Managers.
@@ -75,7 +75,7 @@ func NewManagers(o ManagersOptions) (*Managers, error) {
 	m.kinds = append(m.kinds, &managerKind{
 		GroupVersionKind: autoscalingv2.SchemeGroupVersion.WithKind(HPAKind), resource: hpaResource,
 		newList: func() client.ObjectList { return &autoscalingv2.HorizontalPodAutoscalerList{} },
-		targets: func(_ context.Context, obj client.Object) ([]string, error) { return IndexHPA(obj), nil },
+		targets: func(_ context.Context, obj client.Object) ([]workload.Key, error) { return HPATargets(obj), nil },
 		cached:  o.Cached, hasSynced: func() bool { return true },
 	})
 	for _, k := range m.kinds {
@@ -90,7 +90,7 @@ type managerKind struct {
 	resource string
 	newList  func() client.ObjectList
 	// targets returns the workloads that an object scales.
-	targets func(ctx context.Context, obj client.Object) ([]string, error)
+	targets func(ctx context.Context, obj client.Object) ([]workload.Key, error)
 	// handled has the cache's objects as of the last event that departureHandler has received.
 	handled toolscache.ThreadSafeStore
 
@@ -103,7 +103,7 @@ type managerKind struct {
 
 // Find returns a *ManagerError when the caches have another replica manager of the workload,
 // unless it is being deleted. Kinds without a synced cache are listed live.
-func (m *Managers) Find(ctx context.Context, namespace, target string) error {
+func (m *Managers) Find(ctx context.Context, namespace string, target workload.Key) error {
 	return m.first(func(k *managerKind) (*ManagerError, error) {
 		if cached, _ := m.syncedCache(k); cached != nil {
 			return k.findCached(ctx, cached, namespace, target)
@@ -124,9 +124,9 @@ func (m *Managers) syncedCache(k *managerKind) (cached client.Reader, absent boo
 }
 
 // findCached returns the manager of a workload with the first name.
-func (k *managerKind) findCached(ctx context.Context, cached client.Reader, namespace, target string) (*ManagerError, error) {
+func (k *managerKind) findCached(ctx context.Context, cached client.Reader, namespace string, target workload.Key) (*ManagerError, error) {
 	var found *ManagerError
-	for _, key := range workload.Key(target).Spellings() {
+	for _, key := range target.Spellings() {
 		list := k.newList()
 		if err := cached.List(ctx, list, client.InNamespace(namespace), client.MatchingFields{ManagerTarget: string(key)}); err != nil {
 			return nil, fmt.Errorf("looking up %s of %s: %w", k.resource, qualified(namespace, target), err)
@@ -146,7 +146,7 @@ func (k *managerKind) findCached(ctx context.Context, cached client.Reader, name
 
 // FindLive does the same as Find without a cache. It may miss a kind that was installed since Start last
 // checked.
-func (m *Managers) FindLive(ctx context.Context, namespace, target string) error {
+func (m *Managers) FindLive(ctx context.Context, namespace string, target workload.Key) error {
 	return m.first(func(k *managerKind) (*ManagerError, error) { return m.findLive(ctx, k, namespace, target) })
 }
 
@@ -165,14 +165,14 @@ func (m *Managers) first(find func(*managerKind) (*ManagerError, error)) error {
 
 // findLive skips a kind that is known to be absent. The REST mapper is locked while it looks for one, which would put
 // all claims, and every other lookup of a kind, in a single line.
-func (m *Managers) findLive(ctx context.Context, k *managerKind, namespace, target string) (*ManagerError, error) {
+func (m *Managers) findLive(ctx context.Context, k *managerKind, namespace string, target workload.Key) (*ManagerError, error) {
 	if _, absent := m.syncedCache(k); absent {
 		return nil, nil
 	}
 	var found *ManagerError
-	spellings := workload.Key(target).Spellings()
+	spellings := target.Spellings()
 	err := m.eachLive(ctx, k, namespace, func(conflict *ManagerError, _ client.Object) bool {
-		if slices.Contains(spellings, workload.Key(conflict.Target)) {
+		if slices.Contains(spellings, conflict.Target) {
 			found, conflict.Target = conflict, target
 		}
 		return found == nil
@@ -225,7 +225,7 @@ func (m *Managers) Order(kind schema.GroupKind) int {
 	return slices.IndexFunc(m.kinds, func(k *managerKind) bool { return k.GroupKind() == kind })
 }
 
-func (k *managerKind) conflict(obj client.Object, target string) *ManagerError {
+func (k *managerKind) conflict(obj client.Object, target workload.Key) *ManagerError {
 	e := &ManagerError{Namespace: obj.GetNamespace(), Target: target, Kind: k.Kind, Resource: k.resource, Name: obj.GetName()}
 	if owner := metav1.GetControllerOf(obj); owner != nil {
 		e.CreatedBy = fmt.Sprintf("%s %q", owner.Kind, owner.Name)
@@ -236,10 +236,10 @@ func (k *managerKind) conflict(obj client.Object, target string) *ManagerError {
 
 // targetsOf returns the workloads that an object scales. An object with invalid targets must
 // not block others, so it is only logged, once for each generation.
-func (m *Managers) targetsOf(ctx context.Context, k *managerKind, obj client.Object) []string {
-	names, err := k.targets(ctx, obj)
+func (m *Managers) targetsOf(ctx context.Context, k *managerKind, obj client.Object) []workload.Key {
+	keys, err := k.targets(ctx, obj)
 	if err == nil || ctx.Err() != nil {
-		return names
+		return keys
 	}
 	key := fmt.Sprintf("%s/%d", obj.GetUID(), obj.GetGeneration())
 	if _, known := m.reported.Get(key); !known {
@@ -247,5 +247,5 @@ func (m *Managers) targetsOf(ctx context.Context, k *managerKind, obj client.Obj
 		log.FromContext(ctx).Error(err, "the targets of a registered replica manager are invalid; it does not count as a conflict",
 			"resource", k.resource, "namespace", obj.GetNamespace(), "name", obj.GetName())
 	}
-	return names
+	return keys
 }

@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"example.com/platform/autoscale-operator/binding/internal/optional"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/internal/expr"
 )
 
@@ -24,7 +25,7 @@ func registeredKind(config *ManagerConfig, program *expr.Program) *managerKind {
 		list.SetGroupVersionKind(k.GroupVersion().WithKind(k.Kind + "List"))
 		return list
 	}
-	k.targets = func(ctx context.Context, obj client.Object) ([]string, error) {
+	k.targets = func(ctx context.Context, obj client.Object) ([]workload.Key, error) {
 		return workloadsOf(ctx, program, obj.(*unstructured.Unstructured))
 	}
 	return k
@@ -32,7 +33,7 @@ func registeredKind(config *ManagerConfig, program *expr.Program) *managerKind {
 
 // OnChange calls f for each workload that a registered manager starts or stops scaling, or whose ScaledObject
 // is paused or resumed. f must not block. HorizontalPodAutoscalers are not included.
-func (m *Managers) OnChange(f func(namespace, target string)) {
+func (m *Managers) OnChange(f func(namespace string, target workload.Key)) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.listeners = append(m.listeners, f)
@@ -65,9 +66,9 @@ func (m *Managers) watch(ctx context.Context, k *managerKind, objects cache.Cach
 	obj := &unstructured.Unstructured{}
 	obj.SetGroupVersionKind(k.GroupVersionKind)
 	informer, err := objects.GetInformer(ctx, obj, cache.BlockUntilSynced(false))
-	targets := func(obj client.Object) []string { return reducedTargets(obj) }
+	targets := func(obj client.Object) []workload.Key { return reducedTargets(obj) }
 	if err == nil {
-		err = objects.IndexField(ctx, obj, ManagerTarget, targets)
+		err = objects.IndexField(ctx, obj, ManagerTarget, func(obj client.Object) []string { return indexValues(targets(obj)) })
 	}
 	if err == nil {
 		_, err = informer.AddEventHandler(m.departureHandler(k, targets))
@@ -120,11 +121,11 @@ func (m *Managers) reduce(ctx context.Context, obj any) (any, error) {
 		reduced.Object[pausedHPAField] = hpa
 	}
 	targets := m.targetsOf(ctx, m.kinds[m.Order(u.GroupVersionKind().GroupKind())], u)
-	return reduced, unstructured.SetNestedStringSlice(reduced.Object, targets, reducedField)
+	return reduced, unstructured.SetNestedStringSlice(reduced.Object, indexValues(targets), reducedField)
 }
 
 // reducedTargets accepts nil and the last known state of an object whose deletion was missed.
-func reducedTargets(obj any) []string {
+func reducedTargets(obj any) (targets []workload.Key) {
 	if deleted, ok := obj.(toolscache.DeletedFinalStateUnknown); ok {
 		obj = deleted.Obj
 	}
@@ -132,7 +133,10 @@ func reducedTargets(obj any) []string {
 	if !ok {
 		return nil
 	}
-	targets, _, _ := unstructured.NestedStringSlice(u.Object, reducedField) // reduce has written it
+	values, _, _ := unstructured.NestedStringSlice(u.Object, reducedField) // reduce has written it
+	for _, value := range values {
+		targets = append(targets, workload.Key(value))
+	}
 	return targets
 }
 

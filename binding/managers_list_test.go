@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/test/env/builders"
 )
 
@@ -64,7 +65,7 @@ func TestListOfPauses(t *testing.T) {
 		paused.SetAnnotations(map[string]string{"autoscaling.keda.sh/paused-replicas": "9", "autoscaling.keda.sh/paused": "false"})
 		var found []string
 		m := newManagers(t, nil, manager("ScaledObject", "first", "api"), paused)
-		require.NoError(t, m.EachPausedHPA(t.Context(), "shop", func(target, _ string) { found = append(found, target) }))
+		require.NoError(t, m.EachPausedHPA(t.Context(), "shop", func(target workload.Key, _ string) { found = append(found, string(target)) }))
 		assert.Equal(t, []string{"web"}, found)
 	})
 }

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/internal/keda"
 )
 
@@ -17,7 +18,7 @@ const pausedHPAField = "autoscale.example.com/paused-hpa"
 
 // EachPausedHPA calls f with the workload of each paused ScaledObject in a namespace, and the name of the HPA that
 // KEDA deletes during the pause. Until their cache has synced, ScaledObjects are listed live.
-func (m *Managers) EachPausedHPA(ctx context.Context, namespace string, f func(target, hpa string)) error {
+func (m *Managers) EachPausedHPA(ctx context.Context, namespace string, f func(target workload.Key, hpa string)) error {
 	i := slices.IndexFunc(m.kinds, func(k *managerKind) bool { return k.resource == scaledObjectResource })
 	if i < 0 {
 		return nil

@@ -8,11 +8,13 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"example.com/platform/autoscale-operator/binding/workload"
 )
 
 func pausedHPAs(t *testing.T, m *Managers) (found []string) {
 	t.Helper()
-	require.NoError(t, m.EachPausedHPA(t.Context(), "shop", func(target, hpa string) { found = append(found, target+" "+hpa) }))
+	require.NoError(t, m.EachPausedHPA(t.Context(), "shop", func(target workload.Key, hpa string) { found = append(found, string(target)+" "+hpa) }))
 	return found
 }
 
@@ -47,7 +49,7 @@ func TestEachPausedHPA(t *testing.T) {
 			before, err := m.reduce(t.Context(), manager("ScaledObject", "scaler", "web"))
 			require.NoError(t, err)
 			var changed []string
-			m.OnChange(func(_, target string) { changed = append(changed, target) })
+			m.OnChange(func(_ string, target workload.Key) { changed = append(changed, string(target)) })
 			m.notify(before, after)
 			m.notify(after, before)
 			assert.Len(t, changed, 2*len(tc.want), "the start and the end of a pause")

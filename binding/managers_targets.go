@@ -16,7 +16,7 @@ import (
 
 // workloadsOf returns the keys of the workloads that an object scales, sorted. The error is the
 // first invalid target; the others are returned all the same.
-func workloadsOf(ctx context.Context, targets *expr.Program, obj *unstructured.Unstructured) ([]string, error) {
+func workloadsOf(ctx context.Context, targets *expr.Program, obj *unstructured.Unstructured) ([]workload.Key, error) {
 	if obj.GetDeletionTimestamp() != nil {
 		return nil, nil
 	}
@@ -24,21 +24,21 @@ func workloadsOf(ctx context.Context, targets *expr.Program, obj *unstructured.U
 	if err != nil {
 		return nil, err
 	}
-	var names []string
+	var keys []workload.Key
 	for i, target := range value.([]any) {
-		name, invalid := targetKey(target)
+		key, invalid := targetKey(target)
 		if invalid != nil && err == nil {
 			err = fmt.Errorf("targets[%d]: %w", i, invalid)
 		}
-		if name != "" {
-			names = append(names, name)
+		if key != "" {
+			keys = append(keys, key)
 		}
 	}
-	slices.Sort(names)
-	return slices.Compact(names), err
+	slices.Sort(keys)
+	return slices.Compact(keys), err
 }
 
-func targetKey(target any) (string, error) {
+func targetKey(target any) (workload.Key, error) {
 	fields, ok := target.(map[string]any)
 	if !ok {
 		return "", fmt.Errorf("is a %T, not a map", target)
@@ -62,5 +62,5 @@ func targetKey(target any) (string, error) {
 		group = gv.Group
 	}
 	key := workload.ManagedKey(schema.GroupKind{Group: group, Kind: text["kind"]}, text["name"])
-	return strings.Clone(string(key)), nil // not a part of a large string
+	return workload.Key(strings.Clone(string(key))), nil // not a part of a large string
 }

@@ -16,6 +16,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"example.com/platform/autoscale-operator/binding/workload"
 )
 
 // newManagers finds these objects. Lists of a kind with an error fail.
@@ -56,8 +58,8 @@ func manager(kind, name, target string) *unstructured.Unstructured {
 // eachFind calls both ways to find a manager of a Deployment.
 func eachFind(t *testing.T, m *Managers, target string, check func(t *testing.T, err error)) {
 	t.Helper()
-	for name, find := range map[string]func(context.Context, string, string) error{"Find": m.Find, "FindLive": m.FindLive} {
-		t.Run(name, func(t *testing.T) { check(t, find(t.Context(), "shop", target)) })
+	for name, find := range map[string]func(context.Context, string, workload.Key) error{"Find": m.Find, "FindLive": m.FindLive} {
+		t.Run(name, func(t *testing.T) { check(t, find(t.Context(), "shop", workload.Key(target))) })
 	}
 }
 
@@ -166,7 +168,7 @@ func TestTheCacheKeepsNamesAndTargetsOnly(t *testing.T) {
 	assert.Equal(t, reduced, again)
 
 	var changed []string
-	m.OnChange(func(namespace, target string) { changed = append(changed, namespace+"/"+target) })
+	m.OnChange(func(namespace string, target workload.Key) { changed = append(changed, namespace+"/"+string(target)) })
 	m.notify(reduced, again)
 	assert.Empty(t, changed)
 	moved, err := m.reduce(t.Context(), worker)
@@ -180,7 +182,7 @@ func TestACanceledLookupIsAnError(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	m.kinds = m.kinds[:1] // no later list notices the cancellation
-	m.kinds[0].targets = func(context.Context, client.Object) ([]string, error) {
+	m.kinds[0].targets = func(context.Context, client.Object) ([]workload.Key, error) {
 		cancel()
 		return nil, ctx.Err()
 	}

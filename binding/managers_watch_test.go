@@ -13,6 +13,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache/informertest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
+
+	"example.com/platform/autoscale-operator/binding/workload"
 )
 
 // logged returns a context whose log lines are appended to a list.
@@ -25,7 +27,7 @@ func TestWatch(t *testing.T) {
 	t.Run("reports each workload that a manager starts or stops scaling", func(t *testing.T) {
 		m, informers := newManagers(t, nil), &informertest.FakeInformers{}
 		var changed []string
-		m.OnChange(func(namespace, target string) { changed = append(changed, namespace+"/"+target) })
+		m.OnChange(func(namespace string, target workload.Key) { changed = append(changed, namespace+"/"+string(target)) })
 		m.watch(t.Context(), m.kinds[0], informers)
 		cached := func(target string) client.Object {
 			full := manager("ScaledObject", "queue", target)

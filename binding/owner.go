@@ -25,7 +25,7 @@ func (a *Arbiter) checkOwner(ctx context.Context, b *v1alpha1.ScaleBinding, c Cl
 		return err
 	}
 	held := &HeldError{Namespace: c.Namespace, Target: c.Target, Holder: b.Spec.OwnerRef.Name, Pending: state == ownerPending}
-	if other := string(keyOf(b)); other != c.Target {
+	if other := keyOf(b); other != c.Target {
 		held.Other = other
 	}
 	return held

@@ -49,7 +49,7 @@ func latestPredecessor(known *v1alpha1.ManagerReference, seen *ManagerError) *v1
 // that none does now.
 func (a *Arbiter) HasPredecessor(b *v1alpha1.ScaleBinding) bool {
 	hasWaited := b.Spec.TargetUID == "" && b.Spec.Predecessor != nil
-	return hasWaited || a.Departed != nil && a.Departed(b.Namespace, string(keyOf(b))) != nil
+	return hasWaited || a.Departed != nil && a.Departed(b.Namespace, keyOf(b)) != nil
 }
 
 // PredecessorWasPaused reports whether the replica manager that has just left the workload was paused.
@@ -57,15 +57,15 @@ func (a *Arbiter) PredecessorWasPaused(b *v1alpha1.ScaleBinding) bool {
 	if a.Departed == nil {
 		return false
 	}
-	last := a.Departed(b.Namespace, string(keyOf(b)))
+	last := a.Departed(b.Namespace, keyOf(b))
 	return last != nil && last.Paused
 }
 
 func (e *ManagerError) isCreatedHPA() bool { return e.Kind == HPAKind && e.CreatedBy != "" }
 
 // Departed returns the replica manager that stopped scaling a workload within the last hour, or nil.
-func (m *Managers) Departed(namespace, target string) *ManagerError {
-	for _, key := range workload.Key(target).Spellings() {
+func (m *Managers) Departed(namespace string, target workload.Key) *ManagerError {
+	for _, key := range target.Spellings() {
 		if value, found := m.departed.Get(types.NamespacedName{Namespace: namespace, Name: string(key)}); found {
 			return value.(*ManagerError)
 		}
@@ -75,16 +75,16 @@ func (m *Managers) Departed(namespace, target string) *ManagerError {
 
 // LastSeen returns the manager that last scaled a workload, or nil. Call it after Find has found none. Unlike Departed,
 // it includes a manager that has left the cache although the informer's handlers have not heard of that yet.
-func (m *Managers) LastSeen(namespace, target string) *ManagerError {
+func (m *Managers) LastSeen(namespace string, target workload.Key) *ManagerError {
 	// A handler records the departure before it drops the object, so one of the two reads finds it.
 	leaving := m.lastHandled(namespace, target)
 	return latestManager(m.Departed(namespace, target), leaving)
 }
 
 // lastHandled returns a manager of the workload according to the events that have been handled so far, or nil.
-func (m *Managers) lastHandled(namespace, target string) *ManagerError {
+func (m *Managers) lastHandled(namespace string, target workload.Key) *ManagerError {
 	for _, k := range m.kinds {
-		for _, key := range workload.Key(target).Spellings() {
+		for _, key := range target.Spellings() {
 			// The index is missing until the kind is watched.
 			if found, _ := k.handled.ByIndex(ManagerTarget, namespace+"/"+string(key)); len(found) > 0 {
 				return k.conflict(found[0].(client.Object), target)
@@ -108,26 +108,26 @@ func (m *Managers) WatchHPAs(ctx context.Context, informers cache.Informers) err
 	if err != nil {
 		return err
 	}
-	_, err = informer.AddEventHandler(m.departureHandler(m.kinds[len(m.kinds)-1], IndexHPA))
+	_, err = informer.AddEventHandler(m.departureHandler(m.kinds[len(m.kinds)-1], HPATargets))
 	return err
 }
 
 // departureHandler notes the workloads that an object of a kind stops scaling, and fills the kind's handled objects.
-func (m *Managers) departureHandler(k *managerKind, targets func(client.Object) []string) toolscache.ResourceEventHandler {
+func (m *Managers) departureHandler(k *managerKind, targets func(client.Object) []workload.Key) toolscache.ResourceEventHandler {
 	// This only fails if an earlier attempt to watch the kind has added the index.
 	_ = k.handled.AddIndexers(toolscache.Indexers{ManagerTarget: func(item any) (keys []string, _ error) {
 		obj := item.(client.Object)
 		for _, target := range targets(obj) {
-			keys = append(keys, obj.GetNamespace()+"/"+target)
+			keys = append(keys, obj.GetNamespace()+"/"+string(target))
 		}
 		return keys, nil
 	}})
 	keep := func(obj client.Object) { k.handled.Update(client.ObjectKeyFromObject(obj).String(), obj) }
-	depart := func(obj client.Object, remaining []string) {
+	depart := func(obj client.Object, remaining []workload.Key) {
 		for _, target := range targets(obj) {
 			if !slices.Contains(remaining, target) {
 				latest := latestManager(m.Departed(obj.GetNamespace(), target), k.conflict(obj, target))
-				m.departed.Add(types.NamespacedName{Namespace: obj.GetNamespace(), Name: target}, latest, departureRetention)
+				m.departed.Add(types.NamespacedName{Namespace: obj.GetNamespace(), Name: string(target)}, latest, departureRetention)
 			}
 		}
 	}

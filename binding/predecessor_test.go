@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/test/env/builders"
 )
 
@@ -40,7 +41,7 @@ func TestDeparted(t *testing.T) {
 			m, err := NewManagers(ManagersOptions{Registered: DefaultManagers()[:1]})
 			require.NoError(t, err)
 
-			tc.events(m.departureHandler(m.kinds[1], IndexHPA), m.departureHandler(m.kinds[0], func(client.Object) []string { return []string{"web"} }))
+			tc.events(m.departureHandler(m.kinds[1], HPATargets), m.departureHandler(m.kinds[0], func(client.Object) []workload.Key { return []workload.Key{"web"} }))
 
 			assert.Equal(t, tc.want, latestPredecessor(nil, m.Departed("shop", "web")))
 			assert.Nil(t, m.Departed("bank", "web"))
@@ -69,7 +70,7 @@ func TestLastSeen(t *testing.T) {
 			m, err := NewManagers(ManagersOptions{Registered: DefaultManagers()[:1]})
 			require.NoError(t, err)
 
-			tc.events(m.departureHandler(m.kinds[1], IndexHPA), m.departureHandler(m.kinds[0], func(client.Object) []string { return []string{"web"} }))
+			tc.events(m.departureHandler(m.kinds[1], HPATargets), m.departureHandler(m.kinds[0], func(client.Object) []workload.Key { return []workload.Key{"web"} }))
 
 			last := m.LastSeen("shop", "web")
 			require.NotNil(t, last)
@@ -83,7 +84,7 @@ func TestLastSeen(t *testing.T) {
 		require.NoError(t, err)
 		clock := clocktesting.NewFakeClock(time.Unix(0, 0))
 		m.departed = utilcache.NewLRUExpireCacheWithClock(maxDepartures, clock)
-		hpas := m.departureHandler(m.kinds[len(m.kinds)-1], IndexHPA)
+		hpas := m.departureHandler(m.kinds[len(m.kinds)-1], HPATargets)
 
 		hpas.OnAdd(hpa, true)
 		hpas.OnDelete(hpa)

@@ -55,8 +55,8 @@ func (a *Arbiter) OtherWaiter(ctx context.Context, cached client.Reader, s *v1al
 // AutoScalerTarget of a cache, and reads them live until one is confirmed.
 func (a *Arbiter) oldest(ctx context.Context, cached client.Reader, s *v1alpha1.AutoScaler, matches func(*v1alpha1.AutoScaler) bool, options ...client.ListOption) (*v1alpha1.AutoScaler, error) {
 	var list v1alpha1.AutoScalerList
-	target := string(workload.KeyOf(s.Spec.TargetRef))
-	options = append(options, client.InNamespace(s.Namespace), client.MatchingFields{AutoScalerTarget: target})
+	target := workload.KeyOf(s.Spec.TargetRef)
+	options = append(options, client.InNamespace(s.Namespace), client.MatchingFields{AutoScalerTarget: string(target)})
 	if err := cached.List(ctx, &list, options...); err != nil {
 		return nil, fmt.Errorf("looking up the AutoScalers of %s: %w", qualified(s.Namespace, target), err)
 	}

@@ -21,7 +21,7 @@ import (
 type Managers interface {
 	owner.Managers
 	// OnChange calls f with each workload that a manager starts or stops targeting.
-	OnChange(f func(namespace, target string))
+	OnChange(f func(namespace string, target workload.Key))
 }
 
 // Options are the dependencies of a Reconciler.

@@ -92,12 +92,12 @@ func (r *Reconciler) byProfile(ctx context.Context, obj client.Object) []reconci
 }
 
 func (r *Reconciler) byDeployment(ctx context.Context, obj client.Object) []reconcile.Request {
-	return r.byTarget(ctx, obj.GetNamespace(), obj.GetName())
+	return r.byTarget(ctx, obj.GetNamespace(), workload.Deployment.Key(obj.GetName()))
 }
 
 func (r *Reconciler) byHPA(ctx context.Context, obj client.Object) []reconcile.Request {
 	var requests []reconcile.Request
-	for _, target := range binding.IndexHPA(obj) {
+	for _, target := range binding.HPATargets(obj) {
 		requests = append(requests, r.byTarget(ctx, obj.GetNamespace(), target)...)
 	}
 	return requests
@@ -106,13 +106,13 @@ func (r *Reconciler) byHPA(ctx context.Context, obj client.Object) []reconcile.R
 // watchOptionalKinds queues the AutoScalers of a workload that another replica manager starts or stops
 // targeting, and of a workload other than a Deployment that changes.
 func (r *Reconciler) watchOptionalKinds(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
-	changed := func(namespace, target string) {
+	changed := func(namespace string, target workload.Key) {
 		for _, request := range r.byTarget(ctx, namespace, target) {
 			queue.Add(request)
 		}
 	}
 	r.options.Managers.OnChange(changed)
-	r.options.Workloads.OnChange(func(namespace string, key workload.Key) { changed(namespace, string(key)) })
+	r.options.Workloads.OnChange(changed)
 	return nil
 }
 
@@ -120,7 +120,7 @@ func (r *Reconciler) watchOptionalKinds(ctx context.Context, queue workqueue.Typ
 func (r *Reconciler) byCompetitor(ctx context.Context, obj client.Object) []reconcile.Request {
 	var requests []reconcile.Request
 	for _, target := range binding.IndexAutoScaler(obj) {
-		requests = append(requests, r.byTarget(ctx, obj.GetNamespace(), target)...)
+		requests = append(requests, r.byTarget(ctx, obj.GetNamespace(), workload.Key(target))...)
 	}
 	return requests
 }
@@ -131,7 +131,7 @@ func (r *Reconciler) byBinding(ctx context.Context, obj client.Object) []reconci
 	if b := obj.(*v1alpha1.ScaleBinding); b.DecodeError == "" {
 		target = workload.KeyOf(b.Spec.TargetRef)
 	}
-	requests := r.byTarget(ctx, obj.GetNamespace(), string(target))
+	requests := r.byTarget(ctx, obj.GetNamespace(), target)
 	for _, name := range owner.IndexBinding(obj) {
 		requests = append(requests, reconcile.Request{NamespacedName: types.NamespacedName{Namespace: obj.GetNamespace(), Name: name}})
 	}
@@ -140,8 +140,8 @@ func (r *Reconciler) byBinding(ctx context.Context, obj client.Object) []reconci
 
 // byTarget finds the AutoScaler that owns a workload's replica count or, without an owner, those that
 // may claim it. All others see the change with their next sample.
-func (r *Reconciler) byTarget(ctx context.Context, namespace, target string) []reconcile.Request {
-	key := r.options.Kinds.Respell(workload.Key(target))
+func (r *Reconciler) byTarget(ctx context.Context, namespace string, target workload.Key) []reconcile.Request {
+	key := r.options.Kinds.Respell(target)
 	b, err := r.owner.CachedBinding(ctx, types.NamespacedName{Namespace: namespace, Name: key.BindingName()})
 	if err == nil && b != nil && b.Spec.OwnerRef != nil && owner.IsFor(b, key) {
 		return []reconcile.Request{{NamespacedName: types.NamespacedName{Namespace: namespace, Name: b.Spec.OwnerRef.Name}}}

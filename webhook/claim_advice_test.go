@@ -13,14 +13,15 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/test/env/builders"
 )
 
 // onlyManager is found for every workload.
 type onlyManager struct{ conflict *binding.ManagerError }
 
-func (m onlyManager) Find(context.Context, string, string) error     { return m.conflict }
-func (m onlyManager) FindLive(context.Context, string, string) error { return m.conflict }
+func (m onlyManager) Find(context.Context, string, workload.Key) error     { return m.conflict }
+func (m onlyManager) FindLive(context.Context, string, workload.Key) error { return m.conflict }
 
 func TestConflictAdvice(t *testing.T) {
 	t.Run("points a dry run at the Rollout", func(t *testing.T) {

@@ -45,7 +45,7 @@ func (v *AutoScalerValidator) warnings(ctx context.Context, a *v1alpha1.AutoScal
 		warnings = append(warnings, r.waitWarning)
 	}
 	var manager *binding.ManagerError
-	if a.Spec.DryRun && errors.As(v.Managers.Find(ctx, a.Namespace, string(targetOf(a))), &manager) {
+	if a.Spec.DryRun && errors.As(v.Managers.Find(ctx, a.Namespace, targetOf(a)), &manager) {
 		conflict := manager.Reason()
 		if manager.IsRollout() {
 			conflict = manager.Error() // There is nothing to compare on a Deployment that stays at 0.

@@ -30,11 +30,11 @@ type hpaTarget struct {
 // scaledBy returns the workload of an HPA. It is empty if the HPA names an old group, such as extensions, or none,
 // because the HPA controller then cannot find the workload.
 func scaledBy(obj client.Object) workload.Key {
-	targets := binding.IndexHPA(obj)
+	targets := binding.HPATargets(obj)
 	if len(targets) == 0 {
 		return ""
 	}
-	key, ref := workload.Key(targets[0]), obj.(*autoscalingv2.HorizontalPodAutoscaler).Spec.ScaleTargetRef
+	key, ref := targets[0], obj.(*autoscalingv2.HorizontalPodAutoscaler).Spec.ScaleTargetRef
 	if schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind).Group != key.GroupKind().Group {
 		return ""
 	}
@@ -52,8 +52,8 @@ func (r *Reconciler) pausedHPAs(ctx context.Context, namespace string) (paused [
 	if !r.KeepHPACounts || r.Managers == nil {
 		return nil
 	}
-	err := r.Managers.EachPausedHPA(ctx, namespace, func(target, hpa string) {
-		paused = append(paused, hpaTarget{workload.Key(target), hpa})
+	err := r.Managers.EachPausedHPA(ctx, namespace, func(target workload.Key, hpa string) {
+		paused = append(paused, hpaTarget{target, hpa})
 	})
 	if err != nil {
 		log.FromContext(ctx).Info("the counts of paused ScaledObjects are not kept", "error", err.Error())

@@ -149,7 +149,7 @@ func (r *Reconciler) watchManagers(_ context.Context, queue workqueue.TypedRateL
 	enqueue := func(namespace string) {
 		queue.Add(reconcile.Request{NamespacedName: types.NamespacedName{Name: namespace}})
 	}
-	r.Managers.OnChange(func(namespace, _ string) { enqueue(namespace) })
+	r.Managers.OnChange(func(namespace string, _ workload.Key) { enqueue(namespace) })
 	for _, namespace := range r.Managers.NamespacesWithPauses() {
 		enqueue(namespace)
 	}

@@ -71,7 +71,7 @@ func (o *Owner) confirm(ctx context.Context, f *count.Facts, contention *v1alpha
 			return err
 		}
 	}
-	err = o.Managers.Find(ctx, f.AutoScaler.Namespace, string(f.Target.Key))
+	err = o.Managers.Find(ctx, f.AutoScaler.Namespace, f.Target.Key)
 	if manager := (*binding.ManagerError)(nil); err != nil && !errors.As(err, &manager) && c.Binding.Confirmed(f.Target.UID) {
 		// A failed lookup does not end a confirmed claim.
 		c.ManagersUnknown, err = err, nil
@@ -105,7 +105,7 @@ func (o *Owner) recordBeforeConfirming(ctx context.Context, f *count.Facts, z bi
 	b := f.Claim.Binding
 	addsMark := (z.Stopped && !b.Spec.Stopped) || (z.Idle && !b.Spec.Idle)
 	if addsMark && !b.Confirmed(f.Target.UID) {
-		if err := o.Arbiter.Managers.FindLive(ctx, b.Namespace, string(f.Target.Key)); err != nil {
+		if err := o.Arbiter.Managers.FindLive(ctx, b.Namespace, f.Target.Key); err != nil {
 			return err
 		}
 	}

@@ -11,6 +11,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/controller/internal/apierror"
 	"example.com/platform/autoscale-operator/controller/internal/count"
 	"example.com/platform/autoscale-operator/controller/internal/retry"
@@ -34,7 +35,7 @@ func olderHolds(f *fixture) {
 // slowManagers takes a minute to list all kinds, and finds no replica manager.
 type slowManagers struct{}
 
-func (slowManagers) FindLive(ctx context.Context, _, _ string) error {
+func (slowManagers) FindLive(ctx context.Context, _ string, _ workload.Key) error {
 	select {
 	case <-ctx.Done():
 	case <-time.After(time.Minute):
@@ -127,7 +128,7 @@ func TestClaim(t *testing.T) {
 	})
 	t.Run("replaces its binding for another workload with the same binding name", func(t *testing.T) {
 		e := newFixture(t, func(f *fixture) { f.binding.Spec.TargetRef.Kind = "StatefulSet" }).evaluate()
-		assert.Equal(t, "web", e.known.Claim.Ownership.Target)
+		assert.Equal(t, workload.Key("web"), e.known.Claim.Ownership.Target)
 	})
 }
 
@@ -240,7 +241,9 @@ func TestInheritedCount(t *testing.T) {
 }
 
 func hpaHasGone(f *fixture) {
-	f.Arbiter.Departed = func(string, string) *binding.ManagerError { return &binding.ManagerError{Resource: "hpa", Name: "old"} }
+	f.Arbiter.Departed = func(string, workload.Key) *binding.ManagerError {
+		return &binding.ManagerError{Resource: "hpa", Name: "old"}
+	}
 }
 
 func TestIndexBinding(t *testing.T) {

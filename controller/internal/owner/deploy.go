@@ -77,7 +77,7 @@ func (o *Owner) applyAskedFor(ctx context.Context, b *v1alpha1.ScaleBinding, sin
 	if !found || replicas <= w.Replicas || w.GetDeletionTimestamp() != nil {
 		return nil
 	}
-	switch err := o.Arbiter.Managers.FindLive(ctx, b.Namespace, string(w.Key())); {
+	switch err := o.Arbiter.Managers.FindLive(ctx, b.Namespace, w.Key()); {
 	case errors.As(err, new(*binding.ManagerError)):
 		return nil // the count is that manager's now
 	case err != nil:

@@ -28,7 +28,7 @@ import (
 
 // Managers finds other replica managers of a workload, and returns a *binding.ManagerError if there is one.
 type Managers interface {
-	Find(ctx context.Context, namespace, target string) error
+	Find(ctx context.Context, namespace string, target workload.Key) error
 }
 
 // Owner makes all requests that concern the ownership of a count.

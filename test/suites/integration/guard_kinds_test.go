@@ -280,8 +280,8 @@ func TestGuardOfKinds(t *testing.T) {
 		g.create(hpa)
 		managers, err := binding.NewManagers(binding.ManagersOptions{Cached: indexed(admin), Live: admin})
 		require.NoError(g, err)
-		for _, find := range []func(context.Context, string, string) error{managers.Find, managers.FindLive} {
-			assert.ErrorContains(g, find(g.Context(), g.namespace, g.entry("")), `HorizontalPodAutoscaler "web" already scales `+g.kind.Kind)
+		for _, find := range []func(context.Context, string, workload.Key) error{managers.Find, managers.FindLive} {
+			assert.ErrorContains(g, find(g.Context(), g.namespace, workload.Key(g.entry(""))), `HorizontalPodAutoscaler "web" already scales `+g.kind.Kind)
 		}
 	})
 

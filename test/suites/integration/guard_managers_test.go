@@ -100,7 +100,7 @@ func TestGuardOfKindsAgainstManagers(t *testing.T) {
 
 			_, conflicts, err := managers.Conflicts(t.Context(), manager)
 			require.NoError(t, err)
-			assert.Equal(t, tc.conflict, len(conflicts) == 1 && conflicts[0].Target == g.entry(""), "the operator finds %v", conflicts)
+			assert.Equal(t, tc.conflict, len(conflicts) == 1 && string(conflicts[0].Target) == g.entry(""), "the operator finds %v", conflicts)
 		})
 	}
 

@@ -25,6 +25,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/controller"
 	"example.com/platform/autoscale-operator/metrics/prometheus"
 	"example.com/platform/autoscale-operator/spec"
@@ -107,7 +108,7 @@ type cachedManagers struct {
 	h *harness
 }
 
-func (m cachedManagers) Find(ctx context.Context, namespace, target string) error {
+func (m cachedManagers) Find(ctx context.Context, namespace string, target workload.Key) error {
 	if m.h.findCached != nil {
 		return m.h.findCached()
 	}

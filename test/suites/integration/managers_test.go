@@ -23,6 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/test/env"
 	"example.com/platform/autoscale-operator/test/env/builders"
 	"example.com/platform/autoscale-operator/test/env/crds"
@@ -85,12 +86,12 @@ func TestFC38_OptionalKindsComeAndGoWithTheirPermissions(t *testing.T) {
 			require.NoError(t, err)
 			var mu sync.Mutex
 			var changes []string
-			managers.OnChange(func(_, target string) {
+			managers.OnChange(func(_ string, target workload.Key) {
 				mu.Lock()
 				defer mu.Unlock()
-				changes = append(changes, target)
+				changes = append(changes, string(target))
 			})
-			requireFinds := func(target, want string) {
+			requireFinds := func(target workload.Key, want string) {
 				t.Helper()
 				require.EventuallyWithT(t, func(c *assert.CollectT) {
 					for _, err := range []error{managers.Find(t.Context(), namespace, target), managers.FindLive(t.Context(), namespace, target)} {

@@ -20,6 +20,7 @@ import (
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/controller"
 	"example.com/platform/autoscale-operator/metrics/prometheus"
 	"example.com/platform/autoscale-operator/scaling"
@@ -100,9 +101,9 @@ func newOperator(t *testing.T) *operator {
 
 type noManagers struct{}
 
-func (noManagers) Find(context.Context, string, string) error     { return nil }
-func (noManagers) FindLive(context.Context, string, string) error { return nil }
-func (noManagers) OnChange(func(namespace, target string))        {}
+func (noManagers) Find(context.Context, string, workload.Key) error     { return nil }
+func (noManagers) FindLive(context.Context, string, workload.Key) error { return nil }
+func (noManagers) OnChange(func(namespace string, target workload.Key)) {}
 
 type noSamples struct{}
 

@@ -110,7 +110,7 @@ func (c *checker) admitAutoScaler(ctx context.Context, i *item) {
 	}
 	c.store.add(&a, i.refused, c.startTime)
 	c.admitted[i.key()] = i.Document
-	free := c.managers.Find(ctx, a.Namespace, string(targetOf(&a).key)) == nil && c.store.bindings[bindingOf(&a)] == nil
+	free := c.managers.Find(ctx, a.Namespace, targetOf(&a).key) == nil && c.store.bindings[bindingOf(&a)] == nil
 	if free && !a.Spec.DryRun {
 		c.store.bind(&a)
 	}
@@ -148,7 +148,7 @@ func (c *checker) replace(i *item) {
 func (c *checker) linkHolder(ctx context.Context, i *item, a *v1alpha1.AutoScaler) {
 	see, found := manifest.Position{}, false
 	var manager *binding.ManagerError
-	if errors.As(c.managers.Find(ctx, a.Namespace, string(targetOf(a).key)), &manager) {
+	if errors.As(c.managers.Find(ctx, a.Namespace, targetOf(a).key), &manager) {
 		see, found = c.managerPositions[managerKey(manager.Kind, manager.Namespace, manager.Name)]
 	} else if b := c.store.bindings[bindingOf(a)]; b != nil {
 		see, found = c.admitted[types.NamespacedName{Namespace: b.Namespace, Name: b.Spec.OwnerRef.Name}].Position, true

@@ -7,17 +7,17 @@ import (
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/binding"
+	"example.com/platform/autoscale-operator/binding/workload"
 )
 
 // managers finds other replica managers in the files instead of a cluster.
 type managers struct {
 	*binding.Managers
-	// byTarget has the first one of each workload, by namespace and workload.Key.
-	byTarget map[types.NamespacedName]manager
+	// byTarget has the first one of each workload.
+	byTarget map[targetID]manager
 }
 
 type manager struct {
@@ -26,7 +26,7 @@ type manager struct {
 }
 
 func newManagers(registered *binding.Managers) *managers {
-	return &managers{Managers: registered, byTarget: map[types.NamespacedName]manager{}}
+	return &managers{Managers: registered, byTarget: map[targetID]manager{}}
 }
 
 // add returns an error for the part of a manager that cannot be read.
@@ -47,7 +47,7 @@ func (m *managers) add(ctx context.Context, u *unstructured.Unstructured) error 
 	}
 	order, conflicts, err := m.Conflicts(ctx, obj)
 	for _, conflict := range conflicts {
-		key := types.NamespacedName{Namespace: conflict.Namespace, Name: conflict.Target}
+		key := targetID{conflict.Namespace, conflict.Target}
 		known, found := m.byTarget[key]
 		if !found || cmp.Or(cmp.Compare(order, known.order), cmp.Compare(conflict.Name, known.conflict.Name)) < 0 {
 			m.byTarget[key] = manager{order, conflict}
@@ -57,14 +57,14 @@ func (m *managers) add(ctx context.Context, u *unstructured.Unstructured) error 
 }
 
 // Find replaces the method of binding.Managers.
-func (m *managers) Find(_ context.Context, namespace, target string) error {
-	if found, ok := m.byTarget[types.NamespacedName{Namespace: namespace, Name: target}]; ok {
+func (m *managers) Find(_ context.Context, namespace string, target workload.Key) error {
+	if found, ok := m.byTarget[targetID{namespace, target}]; ok {
 		return found.conflict
 	}
 	return nil
 }
 
 // FindLive replaces the method of binding.Managers.
-func (m *managers) FindLive(ctx context.Context, namespace, target string) error {
+func (m *managers) FindLive(ctx context.Context, namespace string, target workload.Key) error {
 	return m.Find(ctx, namespace, target)
 }

@@ -12,7 +12,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"example.com/platform/autoscale-operator/binding"
-	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/cmd/kubectl-autoscaler/internal/kube"
 )
 
@@ -46,7 +45,7 @@ func (c *collector) listManagersOf(ctx context.Context, kind schema.GroupVersion
 			c.coverage.addGap(fmt.Sprintf("%s/%s in namespace %s, because its target cannot be read: %v", kind.Kind, obj.GetName(), obj.GetNamespace(), invalid))
 		}
 		for _, conflict := range conflicts {
-			id := targetID{conflict.Namespace, workload.Key(conflict.Target)}
+			id := targetID{conflict.Namespace, conflict.Target}
 			c.addManager(obj, kind, id.key)
 			f := known[id]
 			m := newManager(conflict, obj)
