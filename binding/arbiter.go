@@ -202,13 +202,13 @@ func (a *Arbiter) take(ctx context.Context, b *v1alpha1.ScaleBinding, c Claimant
 }
 
 func (a *Arbiter) setOwner(b *v1alpha1.ScaleBinding, c Claimant) {
-	b.Spec = nextEpoch(&b.Spec, ZeroOf(b, a.Clock.Now()))
+	b.Spec = nextEpoch(&b.Spec, ZeroFlagsOf(b, a.Clock.Now()))
 	b.Spec.OwnerRef, b.Spec.OwnerUID = &v1alpha1.OwnerReference{Name: c.Name}, c.UID
 	b.Spec.ClaimedBy, b.Spec.ClaimedAt = c.User, new(metav1.NewTime(a.Clock.Now()))
 }
 
 // nextEpoch returns a free spec with what describes the workload rather than its owner.
-func nextEpoch(s *v1alpha1.ScaleBindingSpec, left Zero) v1alpha1.ScaleBindingSpec {
+func nextEpoch(s *v1alpha1.ScaleBindingSpec, left ZeroFlags) v1alpha1.ScaleBindingSpec {
 	next := v1alpha1.ScaleBindingSpec{TargetRef: s.TargetRef, Epoch: s.Epoch + 1, Guard: v1alpha1.GuardOpen, Predecessor: s.Predecessor}
 	left.IgnoreManifestZero = false
 	left.store(&next)

@@ -122,7 +122,7 @@ func (a *Arbiter) ReleaseStale(ctx context.Context, namespace, name string, owne
 	if b == nil {
 		return wait, err
 	}
-	return 0, a.Release(ctx, b, ZeroOf(b, a.Clock.Now()))
+	return 0, a.Release(ctx, b, ZeroFlagsOf(b, a.Clock.Now()))
 }
 
 // Abandoned reads a binding live, and returns it if its owner still is the given one and no longer asks for
@@ -149,8 +149,8 @@ func (a *Arbiter) Abandoned(ctx context.Context, namespace, name string, owner t
 	return b, 0, nil
 }
 
-// Release frees an abandoned binding, and leaves these marks for the next owner.
-func (a *Arbiter) Release(ctx context.Context, b *v1alpha1.ScaleBinding, left Zero) error {
+// Release frees an abandoned binding, and leaves these zero flags for the next owner.
+func (a *Arbiter) Release(ctx context.Context, b *v1alpha1.ScaleBinding, left ZeroFlags) error {
 	reason := fmt.Sprintf("released: AutoScaler %s was deleted, or no longer claims the %s", b.Spec.OwnerRef.Name, keyOf(b).Kind())
 	next := b.DeepCopy()
 	next.Spec = nextEpoch(&b.Spec, left)

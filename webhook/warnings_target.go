@@ -147,15 +147,15 @@ func aboveMaxWarning(a *v1alpha1.AutoScaler, w *workload.Workload, maxReplicas i
 // zeroWarnings warns about a workload at 0 unless that is idle, or will be.
 func (v *AutoScalerValidator) zeroWarnings(ctx context.Context, a *v1alpha1.AutoScaler, w *workload.Workload) []string {
 	var b v1alpha1.ScaleBinding
-	var marks binding.Zero
+	var flags binding.ZeroFlags
 	if v.Cached.Get(ctx, bindingKey(a), &b) == nil {
-		marks = binding.ZeroOf(&b, v.Arbiter.Clock.Now())
+		flags = binding.ZeroFlagsOf(&b, v.Arbiter.Clock.Now())
 	}
 	// A workload from a manifest has no managedFields, and is about to be applied.
 	fromManifest := w.SetByUpdate() || w.GetResourceVersion() == ""
 	held := v.holds(ctx, a) && b.Confirmed(w.GetUID())
-	becomesIdle := !marks.Stopped && (fromManifest || !held)
-	if marks.Idle || (a.Spec.MinReplicas == 0 && (becomesIdle || a.Spec.DryRun)) {
+	becomesIdle := !flags.Stopped && (fromManifest || !held)
+	if flags.Idle || (a.Spec.MinReplicas == 0 && (becomesIdle || a.Spec.DryRun)) {
 		return nil
 	}
 	return []string{fmt.Sprintf(warnTargetAtZero, w.Key().Describe())}

@@ -30,7 +30,7 @@ func TestAskedFor(t *testing.T) {
 	})
 }
 
-func TestZeroOfADeploy(t *testing.T) {
+func TestZeroFlagsOfADeploy(t *testing.T) {
 	type verdict struct{ deployed, mayBeCopy bool }
 	applied := func(manager string) []fact { return []fact{atZero, writtenAs(builders.AppliedBy(manager))} }
 	updated := func(manager string) []fact { return []fact{atZero, writtenAs(builders.UpdatedBy(manager))} }

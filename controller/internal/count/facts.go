@@ -5,7 +5,7 @@
 //	write.go       What did we write, even if the response was lost?
 //	zero.go        Is a count of 0 our own, or a person's?
 //	deploy.go      Which count did the last deploy ask for?
-//	record.go      What must the ScaleBinding record?
+//	binding.go     What must the ScaleBinding store?
 //	shadow.go      Which count would a dry run have?
 //	state.go       What is remembered, and what does the status show of it?
 //	held.go        Which events change the count that we insist on?
@@ -49,7 +49,7 @@ type Claim struct {
 	Inherited int32
 	// PausedPredecessor is set at the takeover if that replica manager was paused.
 	PausedPredecessor bool
-	// ScaledToZero is set if the watch has seen the count go to 0 through /scale. Unlike the binding's record, that
+	// ScaledToZero is set if the watch has seen the count go to 0 through /scale. Unlike a zero flag, that
 	// is known even while the operator's writes fail.
 	ScaledToZero bool
 }

@@ -57,7 +57,7 @@ func (f zeroFacts) kind() ZeroKind {
 	case f.scalesToZero && (fromUpdate || f.takeover || (f.wasRunning && f.timedPause)):
 		return ZeroIdle
 	case f.wasRunning, f.scalesToZero:
-		// Without a record, an AutoScaler that scales to zero would adopt the 0 at the next takeover or deploy.
+		// Without the flag, an AutoScaler that scales to zero would adopt the 0 at the next takeover or deploy.
 		return ZeroStopped
 	}
 	return ZeroUnclaimed

@@ -67,10 +67,10 @@ func WorkloadOf(ctx context.Context, from client.Reader, kinds workload.Kinds, b
 	return w, err
 }
 
-// record stores in the claim's binding whose a count of 0 is, or is about to be. "Idle" is recorded before the write
+// setZeroFlags stores in the claim's binding whose a count of 0 is, or is about to be. Idle is set before the write
 // of 0 and cleared after the wake, so the operator recognizes its own 0 wherever it is killed.
-func (o *Owner) record(ctx context.Context, c *count.Claim, z binding.Zero) error {
-	b, err := o.Arbiter.SetZero(ctx, c.Binding, z)
+func (o *Owner) setZeroFlags(ctx context.Context, c *count.Claim, z binding.ZeroFlags) error {
+	b, err := o.Arbiter.SetZeroFlags(ctx, c.Binding, z)
 	if err != nil {
 		return err
 	}

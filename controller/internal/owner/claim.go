@@ -32,7 +32,7 @@ func (o *Owner) Claim(ctx context.Context, f count.Facts, contention *v1alpha1.C
 		log.FromContext(ctx).Info("the takeover waits", "why", err.Error())
 		return c, retry.Soon, nil
 	case errors.As(err, &manager) && c.Binding != nil:
-		if err := o.record(ctx, &c, f.RecordWhileYielding(manager, contention)); err != nil {
+		if err := o.setZeroFlags(ctx, &c, f.ZeroFlagsWhileYielding(manager, contention)); err != nil {
 			return c, 0, err
 		}
 		yielded, conflict := o.Arbiter.Yield(ctx, c.Binding, manager)
@@ -88,8 +88,8 @@ func (o *Owner) confirm(ctx context.Context, f *count.Facts, contention *v1alpha
 	}
 	// The client gives each request a timeout. With a common one, a slow API server would never confirm a claim.
 	defer o.Locks.Lock(f.Target.BindingName())()
-	// The record comes first, because the confirmation changes the facts that it was derived from.
-	if err := o.recordBeforeConfirming(ctx, f, f.Record(f.Idle() || recorded.Binding.Idle, contention)); err != nil {
+	// The zero flags come first, because the confirmation changes the facts that they were derived from.
+	if err := o.setZeroFlagsBeforeConfirming(ctx, f, f.ZeroFlags(f.Idle() || recorded.Binding.Idle, contention)); err != nil {
 		return err
 	}
 	confirmed, err := o.Arbiter.Confirm(ctx, c.Binding, f.Target.UID, f.Guard())
@@ -99,9 +99,9 @@ func (o *Owner) confirm(ctx context.Context, f *count.Facts, contention *v1alpha
 	return err
 }
 
-// recordBeforeConfirming returns a *binding.ManagerError instead of marking the 0 of a replica manager that the cache has
-// yet to see. Yielding would wake a workload that is marked as idle, and would take back a stop at each evaluation.
-func (o *Owner) recordBeforeConfirming(ctx context.Context, f *count.Facts, z binding.Zero) error {
+// setZeroFlagsBeforeConfirming returns a *binding.ManagerError instead of flagging the 0 of a replica manager that the cache
+// has yet to see. Yielding would wake a workload that is flagged as idle, and would take back a stop at each evaluation.
+func (o *Owner) setZeroFlagsBeforeConfirming(ctx context.Context, f *count.Facts, z binding.ZeroFlags) error {
 	b := f.Claim.Binding
 	addsMark := (z.Stopped && !b.Spec.Stopped) || (z.Idle && !b.Spec.Idle)
 	if addsMark && !b.Confirmed(f.Target.UID) {
@@ -109,7 +109,7 @@ func (o *Owner) recordBeforeConfirming(ctx context.Context, f *count.Facts, z bi
 			return err
 		}
 	}
-	return o.record(ctx, &f.Claim, z)
+	return o.setZeroFlags(ctx, &f.Claim, z)
 }
 
 // findWhoseZero notes in the claim whose a count of 0 is, and returns the record that it went by.

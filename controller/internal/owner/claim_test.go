@@ -59,10 +59,10 @@ func TestClaim(t *testing.T) {
 		"opens the guard for a pause":                    {[]change{paused}, "5 Held paused", ""},
 		"closes it afterwards":                           {[]change{wasPaused}, "5 Held closed", ""},
 		"records a stop, and opens the guard":            {[]change{atZero}, "0 Held stopped", ""},
-		"forgets the stop once the workload runs":        {[]change{markedStop, guardIsOpen}, "5 Held closed", ""},
+		"forgets the stop once the workload runs":        {[]change{flaggedStop, guardIsOpen}, "5 Held closed", ""},
 		"guards its own 0":                               {[]change{idle}, "0 Held closed idle wake=2", ""},
 		"owes no wake during a pause":                    {[]change{idle, paused}, "0 Held paused idle", ""},
-		"keeps the mark while the cache has replicas":    {[]change{markedIdle}, "5 Held closed idle wake=2", ""},
+		"keeps the flag while the cache has replicas":    {[]change{flaggedIdle}, "5 Held closed idle wake=2", ""},
 		"leaves alone a 0 from before the takeover":      {[]change{pending, atZero}, "0 Held", ""},
 		"takes a deploy's 0 after a wake for a copy":     {[]change{justWoken, watched, atZero, deployedBy("flux")}, "0 Held closed idle wake=2", ""},
 		"does not if kubectl scale came first":           {[]change{justWoken, watched, atZero, watched, deployedBy("flux")}, "0 Held stopped", ""},
@@ -188,7 +188,7 @@ func TestClaimWithFaults(t *testing.T) {
 		"a takeover from an HPA": {[]change{hasWaitedForHPA, hpaHasGone, watched, atZero, deployedBy("helm")}, "0 Held closed idle wake=5"},
 		"a pause":                {[]change{pending, paused}, "5 Held paused"},
 		"the end of a pause":     {[]change{pending, wasPaused}, "5 Held closed"},
-		"yielding":               {[]change{pending, markedStop, hasHPA}, "5 Contended"},
+		"yielding":               {[]change{pending, flaggedStop, hasHPA}, "5 Contended"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			setUp := func(t *testing.T) *evaluation {

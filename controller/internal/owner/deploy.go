@@ -48,7 +48,7 @@ func (o *Owner) FinishDeploy(ctx context.Context, b *v1alpha1.ScaleBinding, rele
 
 // undoStaleZero wakes a workload once more if a deploy tool may have undone the wake with a copy of the idle count.
 func (o *Owner) undoStaleZero(ctx context.Context, b *v1alpha1.ScaleBinding) error {
-	if binding.ZeroOf(b, o.Clock.Now()).WokenAt.IsZero() {
+	if binding.ZeroFlagsOf(b, o.Clock.Now()).WokenAt.IsZero() {
 		return nil
 	}
 	w, err := WorkloadOf(ctx, o.Arbiter.Live, o.Kinds, b)
@@ -61,7 +61,7 @@ func (o *Owner) undoStaleZero(ctx context.Context, b *v1alpha1.ScaleBinding) err
 			return err
 		}
 	}
-	_, err = o.Arbiter.SetZero(ctx, b, binding.Zero{Stopped: b.Spec.Stopped && scaledToZero})
+	_, err = o.Arbiter.SetZeroFlags(ctx, b, binding.ZeroFlags{Stopped: b.Spec.Stopped && scaledToZero})
 	return err
 }
 

@@ -25,7 +25,7 @@ func (f *fixture) finishDeploy() error {
 
 func TestFinishDeploy(t *testing.T) {
 	flux := deployedBy("kustomize-controller")
-	late, copiedZero := []change{released, heldBack(8, 10*time.Second)}, []change{released, justWoken, markedStop, watched, atZero, flux}
+	late, copiedZero := []change{released, heldBack(8, 10*time.Second)}, []change{released, justWoken, flaggedStop, watched, atZero, flux}
 	for name, tc := range map[string]struct {
 		given []change
 		want  string
@@ -39,8 +39,8 @@ func TestFinishDeploy(t *testing.T) {
 		"repeats a wake that a copied 0 has undone":     {copiedZero, "5 Free"},
 		"wakes to 1 if it has not seen the count":       {[]change{released, justWoken, atZero, flux}, "1 Free"},
 		"respects Helm's 0":                             {[]change{released, justWoken, atZero, deployedBy("helm")}, "0 Free"},
-		"respects a 0 that follows no wake":             {[]change{released, markedStop, atZero, flux}, "0 Free stopped"},
-		"respects a 0 that repeats kubectl scale's":     {[]change{released, justWoken, markedStop, watched, atZero, watched, flux}, "0 Free stopped"},
+		"respects a 0 that follows no wake":             {[]change{released, flaggedStop, atZero, flux}, "0 Free stopped"},
+		"respects a 0 that repeats kubectl scale's":     {[]change{released, justWoken, flaggedStop, watched, atZero, watched, flux}, "0 Free stopped"},
 		"records no stop that came after the release":   {[]change{released, justWoken, watched, atZero}, "0 Free"},
 		"does nothing without a workload":               {[]change{released, justWoken, noWorkload}, "Free woken"},
 	} {

@@ -136,15 +136,15 @@ func invalid(f *fixture)     { f.scaler.Spec.MaxReplicas = 0 }
 func retargeted(f *fixture)  { f.scaler.Spec.TargetRef.Name = "api" }
 func noBinding(f *fixture)   { f.binding = nil }
 func guardIsOpen(f *fixture) { f.binding.Spec.Guard = v1alpha1.GuardOpen }
-func markedIdle(f *fixture)  { f.binding.Spec.Idle, f.binding.Spec.WakeReplicas = true, 2 }
-func markedStop(f *fixture)  { f.binding.Spec.Stopped = true }
+func flaggedIdle(f *fixture) { f.binding.Spec.Idle, f.binding.Spec.WakeReplicas = true, 2 }
+func flaggedStop(f *fixture) { f.binding.Spec.Stopped = true }
 func justWoken(f *fixture)   { f.binding.Spec.WokenAt = ago(0) }
 func noWorkload(f *fixture)  { f.deployment = nil }
 func terminating(f *fixture) {
 	f.deployment.DeletionTimestamp, f.deployment.Finalizers = ago(0), []string{"slow"}
 }
 func atZero(f *fixture) { f.deployment.Spec.Replicas = new(int32) }
-func idle(f *fixture)   { atZero(f); markedIdle(f) }
+func idle(f *fixture)   { atZero(f); flaggedIdle(f) }
 func hasHPA(f *fixture) { f.Put(builders.HPA("ns", "old", "web")) }
 
 func pending(f *fixture) {

@@ -29,7 +29,7 @@ func (o *Owner) leave(ctx context.Context, b *v1alpha1.ScaleBinding, a *v1alpha1
 	if err != nil {
 		return 0, err
 	}
-	zero := recorded.Zero
+	zero := recorded.ZeroFlags
 	if !zero.Idle {
 		return 0, o.leaveAwake(ctx, b, recorded, b.Closed() && !handsOff && successor == nil)
 	}
@@ -57,7 +57,7 @@ func (o *Owner) leaveAwake(ctx context.Context, b *v1alpha1.ScaleBinding, record
 			log.FromContext(ctx).Error(err, "the count of the last deploy was not applied")
 		}
 	}
-	left := binding.Zero{Stopped: o.isStopped(ctx, b, recorded)}
+	left := binding.ZeroFlags{Stopped: o.isStopped(ctx, b, recorded)}
 	if b.Closed() {
 		left.WokenAt = recorded.WokenAt
 	}
@@ -65,9 +65,9 @@ func (o *Owner) leaveAwake(ctx context.Context, b *v1alpha1.ScaleBinding, record
 }
 
 // leaveWoken wakes an idle workload and frees its binding.
-func (o *Owner) leaveWoken(ctx context.Context, b *v1alpha1.ScaleBinding, zero binding.Zero) (_ time.Duration, err error) {
+func (o *Owner) leaveWoken(ctx context.Context, b *v1alpha1.ScaleBinding, zero binding.ZeroFlags) (_ time.Duration, err error) {
 	// The guard opens first, so that a deploy can start the workload if the wake keeps failing.
-	if b, err = o.Arbiter.SetZero(ctx, b, zero); err != nil {
+	if b, err = o.Arbiter.SetZeroFlags(ctx, b, zero); err != nil {
 		return 0, err
 	}
 	if b, err = o.Arbiter.Update(ctx, b, b.Phase(), v1alpha1.GuardOpen, ""); err != nil {
@@ -78,16 +78,16 @@ func (o *Owner) leaveWoken(ctx context.Context, b *v1alpha1.ScaleBinding, zero b
 	case err != nil:
 		return 0, err
 	case woken > 0:
-		return 0, o.Arbiter.Release(ctx, b, binding.Zero{}.Woken(o.Clock.Now()))
+		return 0, o.Arbiter.Release(ctx, b, binding.ZeroFlags{}.Woken(o.Clock.Now()))
 	case wait > 0:
 		return wait, nil // a write of 0 may yet arrive
 	}
-	return 0, o.Arbiter.Release(ctx, b, binding.Zero{})
+	return 0, o.Arbiter.Release(ctx, b, binding.ZeroFlags{})
 }
 
 // leaveAtZero frees the binding of an idle workload that is owed no wake. Nothing reports on that workload any more,
 // so it gets an event.
-func (o *Owner) leaveAtZero(ctx context.Context, b *v1alpha1.ScaleBinding, zero binding.Zero) error {
+func (o *Owner) leaveAtZero(ctx context.Context, b *v1alpha1.ScaleBinding, zero binding.ZeroFlags) error {
 	owner := b.Spec.OwnerRef.Name
 	if err := o.Arbiter.Release(ctx, b, zero); err != nil {
 		return err

@@ -50,10 +50,10 @@ func TestReleaseStale(t *testing.T) {
 		"releases that of a dry run":                  {[]change{dryRun}, "5 Free", ""},
 		"releases that on an earlier target":          {[]change{retargeted}, "5 Free", ""},
 		"releases an invalid one's unconfirmed claim": {[]change{invalid, expired}, "5 Free", ""},
-		"releases a claim without a workload":         {[]change{deleted, markedStop, noWorkload}, "Free stopped", ""},
+		"releases a claim without a workload":         {[]change{deleted, flaggedStop, noWorkload}, "Free stopped", ""},
 		"skips a damaged binding":                     {[]change{deleted, damaged}, "5 Pending closed", ""},
 		"records a stop that the owner has not seen":  {[]change{deleted, atZero, recent}, "0 Free stopped", ""},
-		"drops the record of a stop that has ended":   {[]change{deleted, markedStop}, "5 Free", ""},
+		"drops the flag of a stop that has ended":     {[]change{deleted, flaggedStop}, "5 Free", ""},
 		"passes on the time of a wake":                {[]change{deleted, justWoken}, "5 Free woken", ""},
 		"drops that time if the guard was open":       {[]change{deleted, justWoken, guardIsOpen}, "5 Free", ""},
 
@@ -86,12 +86,12 @@ func TestReleaseStale(t *testing.T) {
 		"does not wake it if a successor waits":           {[]change{idle, deleted, olderWaits}, "0 Free idle wake=2", ""},
 		"does not wake it in a terminating namespace":     {[]change{idle, deleted, namespaceEnds}, "0 Free", ""},
 		"does not wake it while it is being deleted":      {[]change{idle, deleted, terminating}, "0 Free", ""},
-		"does not wake one that runs":                     {[]change{markedIdle, deleted}, "5 Free", ""},
-		"does not wake one that is gone":                  {[]change{markedIdle, deleted, noWorkload}, "Free", ""},
-		"does not wake one without a count":               {[]change{markedIdle, countIsUnset, deleted, noWorkload}, "Free", ""},
-		"does not warn of one that runs":                  {[]change{markedIdle, retargeted}, "5 Free idle", ""},
-		"does not warn of one that is gone":               {[]change{markedIdle, retargeted, noWorkload}, "Free idle", ""},
-		"does not warn of one without a count":            {[]change{markedIdle, countIsUnset, retargeted, noWorkload}, "Free idle", ""},
+		"does not wake one that runs":                     {[]change{flaggedIdle, deleted}, "5 Free", ""},
+		"does not wake one that is gone":                  {[]change{flaggedIdle, deleted, noWorkload}, "Free", ""},
+		"does not wake one without a count":               {[]change{flaggedIdle, countIsUnset, deleted, noWorkload}, "Free", ""},
+		"does not warn of one that runs":                  {[]change{flaggedIdle, retargeted}, "5 Free idle", ""},
+		"does not warn of one that is gone":               {[]change{flaggedIdle, retargeted, noWorkload}, "Free idle", ""},
+		"does not warn of one without a count":            {[]change{flaggedIdle, countIsUnset, retargeted, noWorkload}, "Free idle", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t, tc.given...)
@@ -137,7 +137,7 @@ func TestReleaseStale(t *testing.T) {
 		wait  time.Duration
 	}{
 		"the grace period of a claim":       {[]change{pending, deleted}, 40 * time.Second},
-		"a 0 that the last leader has sent": {[]change{markedIdle, deleted, newLeader}, 30 * time.Second},
+		"a 0 that the last leader has sent": {[]change{flaggedIdle, deleted, newLeader}, 30 * time.Second},
 	} {
 		t.Run("waits for "+name, func(t *testing.T) {
 			f := newFixture(t, tc.given...)
@@ -169,10 +169,10 @@ func TestReleaseWithFaults(t *testing.T) {
 	}{
 		"an idle workload":     {[]change{idle, dryRun}, "^2 Free( woken)?$"},
 		"an older version's":   {[]change{idle, dryRun, func(f *fixture) { f.binding.Spec.WakeReplicas = 0 }}, "^1 Free( woken)?$"},
-		"one that is awake":    {[]change{markedIdle, dryRun}, "^5 Free$"},
+		"one that is awake":    {[]change{flaggedIdle, dryRun}, "^5 Free$"},
 		"one that stays at 0":  {[]change{idle, retargeted}, "^0 Free idle$"},
 		"one with a successor": {[]change{idle, deleted, olderWaits}, "^0 Free idle wake=2$"},
-		"a stopped one":        {[]change{atZero, markedStop, guardIsOpen, deleted}, "^0 Free stopped$"},
+		"a stopped one":        {[]change{atZero, flaggedStop, guardIsOpen, deleted}, "^0 Free stopped$"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			fakeapi.EachFault(t, given(tc.given...), (*fixture).releaseStale, func(f *fixture, fault fakeapi.Fault, err error) {

@@ -13,7 +13,7 @@ import (
 	"example.com/platform/autoscale-operator/controller/internal/target"
 )
 
-// Settle sets the binding's phase, guard and record to what an evaluation found and wrote. It returns the facts
+// Settle sets the binding's phase, guard and zero flags to what an evaluation found and wrote. It returns the facts
 // afterwards, which differ if it has woken the workload for another replica manager.
 func (o *Owner) Settle(ctx context.Context, f count.Facts, contention *v1alpha1.Contention, write count.Attempt) (count.Facts, error) {
 	var err error
@@ -62,11 +62,11 @@ func (o *Owner) openGuard(ctx context.Context, f *count.Facts, phase v1alpha1.Sc
 		if b.DecodeError != "" || b.Spec.OwnerUID != a.UID || !IsFor(b, target.KeyOf(a)) || a.Spec.DryRun {
 			continue
 		}
-		zero := stored.Read(nil, b, f.Now).Binding.Zero
+		zero := stored.Read(nil, b, f.Now).Binding.ZeroFlags
 		if f.Paused() {
 			zero.WakeReplicas = 0
 		}
-		if b, err = o.Arbiter.SetZero(ctx, b, zero); err != nil {
+		if b, err = o.Arbiter.SetZeroFlags(ctx, b, zero); err != nil {
 			return err
 		}
 		if b, err = o.Arbiter.SetPause(ctx, b, f.PauseMode()); err != nil {
@@ -86,7 +86,7 @@ func (o *Owner) clearIdle(ctx context.Context, f *count.Facts, contention *v1alp
 		return nil //nolint:nilerr // a write of 0 may have succeeded although it reported an error
 	}
 	if write.ZeroRetryWaits {
-		return nil // the retry would set the mark again, and each change of it queues another evaluation
+		return nil // the retry would set the flag again, and each change of it queues another evaluation
 	}
 	version, replicas := write.Version, write.Replicas
 	if !write.Succeeded() {
@@ -102,5 +102,5 @@ func (o *Owner) clearIdle(ctx context.Context, f *count.Facts, contention *v1alp
 	if replicas > 0 {
 		o.Lowered.Awake(f.Target.Object, version)
 	}
-	return o.record(ctx, &f.Claim, f.RecordAwake(write, contention))
+	return o.setZeroFlags(ctx, &f.Claim, f.ZeroFlagsOnceAwake(write, contention))
 }

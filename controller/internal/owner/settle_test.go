@@ -33,9 +33,9 @@ func TestSettle(t *testing.T) {
 		"keeps the guard open during a pause":       {[]change{paused}, "5 Held paused"},
 		"records a contention":                      {[]change{contended}, "5 Contended closed"},
 		"records its end":                           {[]change{wasContended}, "5 Held closed"},
-		"keeps the mark of an idle workload":        {[]change{idle}, "0 Held closed idle wake=2"},
-		"clears it when a person has woken that":    {[]change{markedIdle}, "5 Held closed"},
-		"clears it under an HPA too":                {[]change{markedIdle, hasHPA}, "5 Contended"},
+		"keeps the flag of an idle workload":        {[]change{idle}, "0 Held closed idle wake=2"},
+		"clears it when a person has woken that":    {[]change{flaggedIdle}, "5 Held closed"},
+		"clears it under an HPA too":                {[]change{flaggedIdle, hasHPA}, "5 Contended"},
 		"wakes an idle workload for an HPA":         {[]change{idle, hasHPA}, "2 Contended"},
 		"does not wake it during a pause":           {[]change{idle, hasHPA, paused}, "0 Contended paused idle"},
 		"does not wake a stopped one":               {[]change{atZero, hasHPA}, "0 Contended stopped"},
@@ -103,7 +103,7 @@ func TestIdleMark(t *testing.T) {
 	})
 	for name, happen := range map[string]change{"the 0": atZero, "a new workload": func(f *fixture) { f.deployment.UID = "new" }} {
 		t.Run("stays while the cache has yet to see "+name, func(t *testing.T) {
-			e := newFixture(t, markedIdle).evaluate()
+			e := newFixture(t, flaggedIdle).evaluate()
 			happen(e.fixture)
 			e.Put(e.deployment)
 			require.NoError(t, e.settle(count.Attempt{}))

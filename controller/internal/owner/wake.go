@@ -29,7 +29,7 @@ func (o *Owner) wakeForManager(ctx context.Context, f *count.Facts) error {
 		return err
 	}
 	f.Target.Replicas, f.Claim.Zero = woken, count.ZeroUnclaimed
-	return o.record(ctx, &f.Claim, f.Record(false, nil))
+	return o.setZeroFlags(ctx, &f.Claim, f.ZeroFlags(false, nil))
 }
 
 // wake scales a binding's workload from 0 to the count of its last deploy, or else to the given one, and returns

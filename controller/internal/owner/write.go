@@ -26,14 +26,14 @@ func (o *Owner) Scale(ctx context.Context, s *State, f count.Facts, contention *
 	defer o.Locks.Lock(f.Target.BindingName())()
 	becomesIdle := replicas == 0 && !f.Claim.Binding.Spec.Idle
 	if becomesIdle && s.zeroFailed {
-		// Setting the mark and taking it back queues the next evaluation at once, so a lasting obstacle has to show first.
+		// Setting the flag and taking it back queues the next evaluation at once, so a lasting obstacle has to show first.
 		if err := o.rehearse(ctx, &f); err != nil {
 			s.attempted(replicas, err)
 			return count.Attempt{Err: err}, f.Claim
 		}
 	}
 	if replicas == 0 {
-		if err := o.record(ctx, &f.Claim, f.Record(true, contention)); err != nil {
+		if err := o.setZeroFlags(ctx, &f.Claim, f.ZeroFlags(true, contention)); err != nil {
 			return count.Attempt{Err: err}, f.Claim
 		}
 	}
@@ -47,8 +47,8 @@ func (o *Owner) Scale(ctx context.Context, s *State, f count.Facts, contention *
 	}
 	if becomesIdle && !write.Sent {
 		// A count of 0 would be somebody else's now. If this fails, clearIdle corrects it later.
-		if err := o.record(ctx, &f.Claim, f.Record(false, contention)); err != nil {
-			log.FromContext(ctx).Info("the ScaleBinding stays marked as idle for now", "why", err.Error())
+		if err := o.setZeroFlags(ctx, &f.Claim, f.ZeroFlags(false, contention)); err != nil {
+			log.FromContext(ctx).Info("the ScaleBinding stays flagged as idle for now", "why", err.Error())
 		}
 	}
 	s.attempted(replicas, write.Err)
@@ -63,7 +63,7 @@ func (s *State) attempted(replicas int32, err error) {
 	}
 }
 
-// rehearse makes the live reads that precede a write. It does not replace them, because they have to follow the idle mark.
+// rehearse makes the live reads that precede a write. It does not replace them, because they have to follow the idle flag.
 func (o *Owner) rehearse(ctx context.Context, f *count.Facts) error {
 	ctx, cancel := context.WithTimeout(ctx, checkDeadline)
 	defer cancel()

@@ -60,7 +60,7 @@ func TestScale(t *testing.T) {
 		assert.False(t, e.scale(0).Sent)
 		assert.Equal(t, "0 Held closed", e.summary())
 	})
-	t.Run("checks again after the mark when it retries a 0", func(t *testing.T) {
+	t.Run("checks again after the flag when it retries a 0", func(t *testing.T) {
 		e := newFixture(t).evaluate()
 		e.Fail(readScale, fakeapi.ErrUnavailable)
 		require.Error(t, e.scale(0).Err)
@@ -69,8 +69,8 @@ func TestScale(t *testing.T) {
 		assert.False(t, e.scale(0).Sent)
 		assert.Equal(t, "0 Held closed", e.summary())
 	})
-	t.Run("keeps the mark of a 0 that it has written earlier", func(t *testing.T) {
-		e := newFixture(t, markedIdle).evaluate()
+	t.Run("keeps the flag of a 0 that it has written earlier", func(t *testing.T) {
+		e := newFixture(t, flaggedIdle).evaluate()
 		e.personScales(0)
 		assert.False(t, e.scale(0).Sent)
 		assert.Equal(t, "0 Held closed idle wake=2", e.summary())
@@ -135,7 +135,7 @@ func TestScaleWithFaults(t *testing.T) {
 				isLost := errors.Is(err, fakeapi.ErrResponseLost)
 				assert.Equal(e.t, fault.Request == writeScale, write.Sent)
 				assert.Equal(e.t, write.Sent && isLost, e.facts().Target.Replicas == replicas, "no write follows a failure")
-				assert.Equal(e.t, replicas == 0 && (write.Sent || isLost), e.storedBinding().Spec.Idle, "the mark stays only while there is doubt")
+				assert.Equal(e.t, replicas == 0 && (write.Sent || isLost), e.storedBinding().Spec.Idle, "the flag stays only while there is doubt")
 			})
 		})
 	}

@@ -31,7 +31,7 @@ const Period = 24 * time.Hour
 // recordAgainAfter is the wait between attempts to record a release.
 const recordAgainAfter = 10 * time.Second
 
-// Reconciler deletes free ScaleBindings without a workload after Period, and clears the record of
+// Reconciler deletes free ScaleBindings without a workload after Period, and clears the zero flags of
 // those whose workload runs.
 type Reconciler struct {
 	// Client reads from the cache and writes to the API server.
@@ -83,16 +83,16 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 
 // tend does what is left to do for a free binding whose workload exists.
 func (r *Reconciler) tend(ctx context.Context, b *v1alpha1.ScaleBinding, cached *workload.Workload) (ctrl.Result, error) {
-	if err := r.clearRecord(ctx, b, cached); err != nil || r.FinishDeploy == nil {
+	if err := r.clearZeroFlags(ctx, b, cached); err != nil || r.FinishDeploy == nil {
 		return ctrl.Result{}, err
 	}
 	wait, err := r.FinishDeploy(ctx, b, r.freeSince(b))
 	return ctrl.Result{RequeueAfter: wait}, err
 }
 
-// clearRecord removes what a free binding says about a count of 0 once its workload runs, because a later 0
+// clearZeroFlags removes what a free binding says about a count of 0 once its workload runs, because a later 0
 // is another one. It reads the count live first, because the cache may not show the last owner's 0 yet.
-func (r *Reconciler) clearRecord(ctx context.Context, b *v1alpha1.ScaleBinding, cached *workload.Workload) error {
+func (r *Reconciler) clearZeroFlags(ctx context.Context, b *v1alpha1.ScaleBinding, cached *workload.Workload) error {
 	if cached.Replicas == 0 || !b.Spec.Idle && !b.Spec.Stopped || r.Arbiter.EarlierWrites() > 0 {
 		return nil
 	}
@@ -100,7 +100,7 @@ func (r *Reconciler) clearRecord(ctx context.Context, b *v1alpha1.ScaleBinding, 
 	if live == nil || live.Replicas == 0 {
 		return err
 	}
-	_, err = r.Arbiter.SetZero(ctx, b, binding.Zero{})
+	_, err = r.Arbiter.SetZeroFlags(ctx, b, binding.ZeroFlags{})
 	if apierrors.IsConflict(err) {
 		return nil // the change queues it again
 	}

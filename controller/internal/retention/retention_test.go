@@ -98,9 +98,9 @@ func TestReconcile(t *testing.T) {
 		"skips one that is being deleted":         {[]change{func(f *fixture) { f.binding.DeletionTimestamp = new(metav1.NewTime(noon)) }}, "", 0},
 		"skips one that is gone":                  {[]change{func(f *fixture) { f.FreezeCache() }}, "", 0},
 		"first records a release":                 {[]change{unrecorded}, records, recordAgainAfter},
-		"clears the idle mark of a running one":   {[]change{idle, runs}, clears, 0},
+		"clears the idle flag of a running one":   {[]change{idle, runs}, clears, 0},
 		"clears the stop of a running one":        {[]change{stopped, runs}, clears, 0},
-		"keeps the mark while the cache shows 0":  {[]change{idle, runs, cachedAt(0)}, "", 0},
+		"keeps the flag while the cache shows 0":  {[]change{idle, runs, cachedAt(0)}, "", 0},
 		"keeps it if only the cache has replicas": {[]change{idle, atZero, cachedAt(1)}, "", 0},
 		"keeps it while a 0 may still arrive":     {[]change{idle, runs, newLeader}, "", 0},
 	} {
@@ -117,7 +117,7 @@ func TestReconcile(t *testing.T) {
 			if tc.write == "" {
 				return
 			}
-			assert.Zero(t, binding.ZeroOf(f.binding, noon))
+			assert.Zero(t, binding.ZeroFlagsOf(f.binding, noon))
 			fakeapi.EachFault(t, setUp, (*fixture).reconcile, func(f *fixture, fault fakeapi.Fault, err error) {
 				if fault.IsConflict() || fault.Request == records {
 					require.NoError(f.t, err)
@@ -148,7 +148,7 @@ func TestReconcile(t *testing.T) {
 			assert.NoError(t, f.reconcile())
 		})
 	}
-	t.Run("finishes the deploy once the marks are cleared", func(t *testing.T) {
+	t.Run("finishes the deploy once the flags are cleared", func(t *testing.T) {
 		f := newFixture(t, idle, runs, freeFor(time.Second))
 		f.FinishDeploy = func(_ context.Context, _ *v1alpha1.ScaleBinding, released time.Time) (time.Duration, error) {
 			return noon.Sub(released), assert.AnError

@@ -54,7 +54,7 @@ type Record struct {
 
 // Binding is the ScaleBinding's part of a Record.
 type Binding struct {
-	binding.Zero
+	binding.ZeroFlags
 	// Confirmed is the workload for which the claim is confirmed, or empty.
 	Confirmed types.UID
 	// Guarded is the workload that the owner last saw running or idle, or empty.
@@ -72,7 +72,7 @@ func Read(a *v1alpha1.AutoScaler, b *v1alpha1.ScaleBinding, now time.Time) Recor
 	if b == nil {
 		return r
 	}
-	r.Binding = Binding{Zero: binding.ZeroOf(b, now), Pending: b.Spec.TargetUID == ""}
+	r.Binding = Binding{ZeroFlags: binding.ZeroFlagsOf(b, now), Pending: b.Spec.TargetUID == ""}
 	if b.Confirmed(b.Spec.TargetUID) {
 		r.Binding.Confirmed = b.Spec.TargetUID
 	}

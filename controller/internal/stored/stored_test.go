@@ -19,7 +19,7 @@ func TestReadBinding(t *testing.T) {
 	}{
 		"a new claim is pending":        {"", v1alpha1.ScaleBindingSpec{}, Binding{Pending: true}},
 		"a paused owner guards nothing": {v1alpha1.PhaseHeld, v1alpha1.ScaleBindingSpec{TargetUID: "d", Guard: v1alpha1.GuardOpen}, Binding{Confirmed: "d"}},
-		"an idle workload is guarded":   {v1alpha1.PhaseHeld, v1alpha1.ScaleBindingSpec{TargetUID: "d", Guard: v1alpha1.GuardClosed, Idle: true, WakeReplicas: 2}, Binding{Zero: binding.Zero{Idle: true, WakeReplicas: 2}, Confirmed: "d", Guarded: "d"}},
+		"an idle workload is guarded":   {v1alpha1.PhaseHeld, v1alpha1.ScaleBindingSpec{TargetUID: "d", Guard: v1alpha1.GuardClosed, Idle: true, WakeReplicas: 2}, Binding{ZeroFlags: binding.ZeroFlags{Idle: true, WakeReplicas: 2}, Confirmed: "d", Guarded: "d"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := &v1alpha1.ScaleBinding{Spec: tc.spec, Status: v1alpha1.ScaleBindingStatus{Phase: tc.phase}}

@@ -180,7 +180,7 @@ func TestLeavingAnIdleWorkload(t *testing.T) {
 	})
 	t.Run("waits for the previous leader's write of 0", func(t *testing.T) {
 		h := busyWorker(t)
-		_, err := h.options.Arbiter.SetZero(t.Context(), h.binding(), binding.Zero{Idle: true})
+		_, err := h.options.Arbiter.SetZeroFlags(t.Context(), h.binding(), binding.ZeroFlags{Idle: true})
 		require.NoError(t, err)
 		h.restart()
 		previous := binding.PreviousLeader{WritesEnd: h.clock.Now().Add(pollInterval)}

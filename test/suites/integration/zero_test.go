@@ -234,7 +234,7 @@ func TestIdleWorkload(t *testing.T) {
 	})
 	t.Run("wakes under a new owner if the previous leader's write of 0 arrives late", func(t *testing.T) {
 		h := busyWorker(t)
-		_, err := h.options.Arbiter.SetZero(t.Context(), h.binding(), binding.Zero{Idle: true})
+		_, err := h.options.Arbiter.SetZeroFlags(t.Context(), h.binding(), binding.ZeroFlags{Idle: true})
 		require.NoError(t, err)
 		h.restart()
 		previous := binding.PreviousLeader{WritesEnd: h.clock.Now().Add(pollInterval)}

@@ -9,15 +9,15 @@ import (
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 )
 
-// markRetention is how long a free binding's marks hold for the next owner. People may scale the workload by
-// hand in that time without the operator seeing it.
-const markRetention = time.Hour
+// zeroFlagsRetention is how long a free binding's zero flags hold for the next owner. People may scale the workload
+// by hand in that time without the operator seeing it.
+const zeroFlagsRetention = time.Hour
 
 // staleZeroWindow is how long after a wake a deploy tool may still apply the 0 that it read before.
 const staleZeroWindow = time.Minute
 
-// Zero is what a binding records about a replica count of 0. Its fields are those of the binding's spec.
-type Zero struct {
+// ZeroFlags say whose a replica count of 0 is, and how it ends. Their fields are those of the binding's spec.
+type ZeroFlags struct {
 	Idle, Stopped      bool
 	WakeReplicas       int32
 	IgnoreManifestZero bool
@@ -25,21 +25,21 @@ type Zero struct {
 	WokenAt time.Time
 }
 
-// Woken returns the marks after a wake at this time.
-func (z Zero) Woken(now time.Time) Zero {
+// Woken returns the flags after a wake at this time.
+func (z ZeroFlags) Woken(now time.Time) ZeroFlags {
 	z.WokenAt = now.UTC().Truncate(time.Second)
 	return z
 }
 
-func storedZero(s *v1alpha1.ScaleBindingSpec) Zero {
-	z := Zero{Idle: s.Idle, Stopped: s.Stopped, WakeReplicas: s.WakeReplicas, IgnoreManifestZero: s.IgnoreManifestZero}
+func storedZeroFlags(s *v1alpha1.ScaleBindingSpec) ZeroFlags {
+	z := ZeroFlags{Idle: s.Idle, Stopped: s.Stopped, WakeReplicas: s.WakeReplicas, IgnoreManifestZero: s.IgnoreManifestZero}
 	if s.WokenAt != nil {
 		return z.Woken(s.WokenAt.Time)
 	}
 	return z
 }
 
-func (z Zero) store(s *v1alpha1.ScaleBindingSpec) {
+func (z ZeroFlags) store(s *v1alpha1.ScaleBindingSpec) {
 	s.Idle, s.Stopped, s.WakeReplicas, s.IgnoreManifestZero = z.Idle, z.Stopped, z.WakeReplicas, z.IgnoreManifestZero
 	s.WokenAt = nil
 	if !z.WokenAt.IsZero() {
@@ -47,17 +47,17 @@ func (z Zero) store(s *v1alpha1.ScaleBindingSpec) {
 	}
 }
 
-// ZeroOf returns the marks of a binding that still hold. For a free binding, the result applies to a claim
+// ZeroFlagsOf returns the zero flags of a binding that still hold. For a free binding, the result applies to a claim
 // that is made now.
-func ZeroOf(b *v1alpha1.ScaleBinding, now time.Time) Zero {
+func ZeroFlagsOf(b *v1alpha1.ScaleBinding, now time.Time) ZeroFlags {
 	claimed := now
 	if b.Spec.ClaimedAt != nil {
 		claimed = b.Spec.ClaimedAt.Time
 	}
-	if released, found := lastRelease(b); found && claimed.Sub(released) > markRetention {
-		return Zero{}
+	if released, found := lastRelease(b); found && claimed.Sub(released) > zeroFlagsRetention {
+		return ZeroFlags{}
 	}
-	z := storedZero(&b.Spec)
+	z := storedZeroFlags(&b.Spec)
 	if z.Idle && b.Closed() {
 		z.WakeReplicas = max(z.WakeReplicas, 1) // a stored binding may have no count
 	}
@@ -80,9 +80,9 @@ func lastRelease(b *v1alpha1.ScaleBinding) (at time.Time, found bool) {
 	return time.Time{}, false
 }
 
-// SetZero stores the marks of a binding if they differ.
-func (a *Arbiter) SetZero(ctx context.Context, b *v1alpha1.ScaleBinding, z Zero) (*v1alpha1.ScaleBinding, error) {
-	if storedZero(&b.Spec) == z {
+// SetZeroFlags stores the zero flags of a binding if they differ.
+func (a *Arbiter) SetZeroFlags(ctx context.Context, b *v1alpha1.ScaleBinding, z ZeroFlags) (*v1alpha1.ScaleBinding, error) {
+	if storedZeroFlags(&b.Spec) == z {
 		return b, nil
 	}
 	next := b.DeepCopy()

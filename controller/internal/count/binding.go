@@ -16,9 +16,9 @@ func (f *Facts) Guard() v1alpha1.GuardState {
 	return v1alpha1.GuardClosed
 }
 
-// Record returns what the binding has to record, so that the operator can do without the AutoScaler.
-func (f *Facts) Record(idle bool, c *v1alpha1.Contention) binding.Zero {
-	z := binding.Zero{Idle: idle, Stopped: f.Claim.Zero == ZeroStopped, IgnoreManifestZero: f.AutoScaler.Spec.MinReplicas == 0}
+// ZeroFlags returns what the binding has to store, so that the operator can do without the AutoScaler.
+func (f *Facts) ZeroFlags(idle bool, c *v1alpha1.Contention) binding.ZeroFlags {
+	z := binding.ZeroFlags{Idle: idle, Stopped: f.Claim.Zero == ZeroStopped, IgnoreManifestZero: f.AutoScaler.Spec.MinReplicas == 0}
 	if idle && !f.Paused() {
 		z.WakeReplicas = f.wakeReplicas(c)
 	}
@@ -30,10 +30,10 @@ func (f *Facts) Record(idle bool, c *v1alpha1.Contention) binding.Zero {
 	return z
 }
 
-// RecordAwake returns the record for a workload that was idle before this evaluation's write, and no longer is.
+// ZeroFlagsOnceAwake returns the zero flags for a workload that was idle before this evaluation's write, and no longer is.
 // A wake that undoes an update's 0 gets no time, so that the next such update is a stop.
-func (f *Facts) RecordAwake(write Attempt, c *v1alpha1.Contention) binding.Zero {
-	z := f.Record(false, nil)
+func (f *Facts) ZeroFlagsOnceAwake(write Attempt, c *v1alpha1.Contention) binding.ZeroFlags {
+	z := f.ZeroFlags(false, nil)
 	undoesUpdate := Contended(c, f.Now) && c.To == 0
 	if write.Succeeded() && f.Idle() && !undoesUpdate {
 		return z.Woken(f.Now)
@@ -49,10 +49,10 @@ func (f *Facts) PauseMode() v1alpha1.PauseMode {
 	return v1alpha1.PauseKeepCount
 }
 
-// RecordWhileYielding returns the record for an AutoScaler that leaves the count to another replica manager.
-func (f *Facts) RecordWhileYielding(to *binding.ManagerError, c *v1alpha1.Contention) binding.Zero {
+// ZeroFlagsWhileYielding returns the zero flags for an AutoScaler that leaves the count to another replica manager.
+func (f *Facts) ZeroFlagsWhileYielding(to *binding.ManagerError, c *v1alpha1.Contention) binding.ZeroFlags {
 	known := stored.Read(nil, f.Claim.Binding, f.Now).Binding
-	z := f.Record(known.Idle, c)
+	z := f.ZeroFlags(known.Idle, c)
 	if known.Pending {
 		// It has not taken over yet, so it passes on only what its predecessor left.
 		z.Stopped = z.Stopped && known.Stopped
