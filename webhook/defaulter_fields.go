@@ -8,6 +8,8 @@ import (
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"example.com/platform/autoscale-operator/webhook/internal/pause"
 )
 
 const behaviorField = "behavior"
@@ -83,7 +85,7 @@ func decodeRaw(data []byte) *rawAutoScaler {
 func (o *rawAutoScaler) defaultsForUpdate(next, platform rawFields) rawFields {
 	defaults := rawFields{}
 	behavior := map[string]any{}
-	if !o.hasDefaults() && !onlyPauseDiffers(o.spec, next) {
+	if !o.hasDefaults() && !pause.IsOnlyChange(o.spec, next) {
 		defaults, behavior = maps.Clone(platform), maps.Clone(platform.behavior())
 	}
 	keep := func(into, stored, platform rawFields, path ...string) {
@@ -144,13 +146,4 @@ func (o *rawAutoScaler) isAuthored(path ...string) bool {
 		}
 		return owned != nil
 	})
-}
-
-func onlyPauseDiffers(a, b rawFields) bool {
-	a, b = maps.Clone(a), maps.Clone(b)
-	for _, name := range []string{"paused", "pausedUntil", "pauseReason", "pauseKeepsCount"} {
-		delete(a, name)
-		delete(b, name)
-	}
-	return reflect.DeepEqual(a, b)
 }

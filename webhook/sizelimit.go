@@ -11,6 +11,8 @@ import (
 	admissionv1 "k8s.io/api/admission/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/log"
+
+	"example.com/platform/autoscale-operator/webhook/internal/pause"
 )
 
 const (
@@ -61,7 +63,7 @@ func enlargesSpec(req *admissionv1.AdmissionRequest) bool {
 	if old == nil || object == nil {
 		return true
 	}
-	return len(object.specJSON) > len(old.specJSON) && !onlyPauseDiffers(old.spec, object.spec)
+	return len(object.specJSON) > len(old.specJSON) && !pause.IsOnlyChange(old.spec, object.spec)
 }
 
 func denialForSize(review *admissionv1.AdmissionReview, size int) *admissionv1.AdmissionReview {

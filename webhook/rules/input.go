@@ -2,13 +2,14 @@ package rules
 
 import (
 	"fmt"
+	"maps"
 
-	apiequality "k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/utils/ptr"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/binding/workload"
+	"example.com/platform/autoscale-operator/webhook/internal/pause"
 )
 
 // Variables of a rule.
@@ -62,14 +63,15 @@ func (e *evaluation) onlyStops() bool {
 	if e.old == nil {
 		return false
 	}
-	want := *e.old
-	want.Paused = want.Paused || e.object.Paused
-	want.DryRun = want.DryRun || e.object.DryRun
-	stops := want.Paused != e.old.Paused || want.DryRun != e.old.DryRun || e.extendsPause()
-	if stops && e.object.Paused {
-		want.PausedUntil, want.PauseReason, want.PauseKeepsCount = e.object.PausedUntil, e.object.PauseReason, e.object.PauseKeepsCount
-	}
-	return stops && apiequality.Semantic.DeepEqual(&want, e.object)
+	resumes := (e.old.Paused && !e.object.Paused) || (e.old.DryRun && !e.object.DryRun)
+	stops := e.old.Paused != e.object.Paused || e.old.DryRun != e.object.DryRun || e.extendsPause()
+	return stops && !resumes && pause.IsOnlyChange(e.specWithoutDryRun(VariableOldObject), e.specWithoutDryRun(VariableObject))
+}
+
+func (e *evaluation) specWithoutDryRun(variable string) map[string]any {
+	spec := maps.Clone(e.vars[variable].(map[string]any)["spec"].(map[string]any))
+	delete(spec, "dryRun")
+	return spec
 }
 
 // extendsPause reports whether an update makes a pause last longer, or keep the count.
