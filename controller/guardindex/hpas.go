@@ -18,9 +18,6 @@ import (
 	"example.com/platform/autoscale-operator/binding/workload"
 )
 
-// hpaInfix stands between a workload's key and the name of its HPA. The policies check the labels that opt in.
-const hpaInfix = "@hpa:"
-
 // hpaTarget is a workload with the name of its HPA.
 type hpaTarget struct {
 	key workload.Key
@@ -87,7 +84,7 @@ func hpaEntries(hpas []autoscalingv2.HorizontalPodAutoscaler, bindings []v1alpha
 	}
 	entries := make([]string, 0, len(names))
 	for _, key := range slices.Sorted(maps.Keys(names)) {
-		entries = append(entries, string(key)+hpaInfix+names[key]+"/")
+		entries = append(entries, tagged(key, v1alpha1.TagHPA, names[key]))
 	}
 	return entries
 }

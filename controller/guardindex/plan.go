@@ -10,20 +10,6 @@ import (
 	"example.com/platform/autoscale-operator/binding/workload"
 )
 
-// These follow a workload's key in the entries for its state.
-const (
-	// idleSuffix makes the guard keep an update from changing the count of 0.
-	idleSuffix = "@idle"
-	// ignoreZeroSuffix and wokenSuffix make it keep the count when an update sets it to 0. So does idleSuffix,
-	// because the entries change only after a wake.
-	ignoreZeroSuffix = "@ignoreZero"
-	wokenSuffix      = "@woken"
-	// openSuffix makes it warn of an update that changes the count. keepSuffix also keeps an update from lowering
-	// it, except to 0.
-	openSuffix = "@open"
-	keepSuffix = "@keep"
-)
-
 // guardName is the name of a namespace's nth ScaleGuard.
 func guardName(n int) string {
 	if n == 0 {
@@ -75,37 +61,41 @@ func entryOf(b *v1alpha1.ScaleBinding) string {
 	if b.DecodeError != "" || b.Free() || b.Spec.OwnerRef == nil {
 		return ""
 	}
-	key := string(workload.KeyOf(b.Spec.TargetRef))
+	key := workload.KeyOf(b.Spec.TargetRef)
 	if !b.Closed() {
 		return openEntryOf(b, key)
 	}
-	entry := v1alpha1.HeldEntry(key, b.Spec.OwnerRef.Name)
+	entry := v1alpha1.HeldEntry(string(key), b.Spec.OwnerRef.Name)
 	if p := b.Spec.Predecessor; p != nil {
-		entry += key + "<" + p.Resource + ":" + p.Name + "/"
+		entry += tagged(key, v1alpha1.TagPredecessor, p.Resource+":"+p.Name)
 	}
 	if b.Spec.Idle {
-		entry += key + idleSuffix + "/"
+		entry += tagged(key, v1alpha1.TagIdle, "")
 	}
 	if b.Spec.IgnoreManifestZero {
-		entry += key + ignoreZeroSuffix + "/"
+		entry += tagged(key, v1alpha1.TagIgnoreZero, "")
 	}
 	if b.Spec.WokenAt != nil {
-		entry += key + wokenSuffix + "/"
+		entry += tagged(key, v1alpha1.TagWoken, "")
 	}
 	return entry
 }
 
 // openEntryOf returns the entries of a binding whose owner is paused or leaves the count to another replica manager.
-func openEntryOf(b *v1alpha1.ScaleBinding, key string) string {
+func openEntryOf(b *v1alpha1.ScaleBinding, key workload.Key) string {
 	switch {
 	case b.Spec.Pause != "" && b.Spec.IgnoreManifestZero:
-		return key + keepSuffix + "/" + key + ignoreZeroSuffix + "/"
+		return tagged(key, v1alpha1.TagKeep, "") + tagged(key, v1alpha1.TagIgnoreZero, "")
 	case b.Spec.Pause != "":
-		return key + keepSuffix + "/"
+		return tagged(key, v1alpha1.TagKeep, "")
 	case b.Phase() == v1alpha1.PhaseContended:
-		return key + openSuffix + "/"
+		return tagged(key, v1alpha1.TagOpen, "")
 	}
 	return ""
+}
+
+func tagged(key workload.Key, tag v1alpha1.GuardTag, name string) string {
+	return v1alpha1.GuardEntry{Workload: string(key), Tag: tag, Name: name}.String()
 }
 
 // indexChange has the writes that bring a namespace's ScaleGuards up to date.
@@ -155,15 +145,15 @@ func changeTo(specs []v1alpha1.ScaleGuardSpec, namespace string, stored []v1alph
 // opens reports whether a stored entry is not wanted any more. The entries that follow a wake or only
 // cause a warning hardly hinder anybody, so their removal can wait and leaves the burst to pauses.
 func opens(specs []v1alpha1.ScaleGuardSpec, stored []v1alpha1.ScaleGuard) bool {
-	wanted := map[string]bool{"": true} // what is before the first "/" and after the last
+	wanted := map[v1alpha1.GuardEntry]bool{}
 	for _, spec := range specs {
-		for entry := range strings.SplitSeq(spec.Held, "/") {
+		for entry := range spec.Entries() {
 			wanted[entry] = true
 		}
 	}
 	for i := range stored {
-		for entry := range strings.SplitSeq(stored[i].Spec.Held, "/") {
-			canWait := strings.HasSuffix(entry, idleSuffix) || strings.HasSuffix(entry, wokenSuffix) || strings.HasSuffix(entry, openSuffix)
+		for entry := range stored[i].Spec.Entries() {
+			canWait := entry.Tag == v1alpha1.TagIdle || entry.Tag == v1alpha1.TagWoken || entry.Tag == v1alpha1.TagOpen
 			if !wanted[entry] && !canWait {
 				return true
 			}

@@ -7,6 +7,8 @@ processor:
     - "List$"
     # A value of the configuration, and of no object.
     - "Defaults$"
+    # The parsed form of a string.
+    - "Guard(Entry|Tag)$"
   ignoreFields:
     - "TypeMeta$"
 

@@ -48,7 +48,7 @@ leaveOutSafely: >-
   "Leave {{ rest .path | join "." }} out of what you apply, as docs/tasks/remove-replicas.md describes. "
 {{- end -}}
 
-{{- /* What the ScaleGuard says about the workload. controller/guardindex writes these entries. */ -}}
+{{- /* What the ScaleGuard says about the workload. controller/guardindex writes these entries, and api/v1alpha1 defines their tags. */ -}}
 {{- define "autoscale-operator.guard.terms.states" -}}
 {{- range $state, $entry := dict
   "isHeld" `"="`

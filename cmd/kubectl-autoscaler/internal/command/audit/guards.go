@@ -2,7 +2,6 @@ package audit
 
 import (
 	"context"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -27,11 +26,12 @@ func (c *collector) readGuards(ctx context.Context) {
 	guards, err := kube.List(ctx, c.client, func() client.ObjectList { return &v1alpha1.ScaleGuardList{} }, (*v1alpha1.ScaleGuard).DeepCopy, client.InNamespace(c.namespace))
 	c.guards = guardEntries{held: sets.New[targetID](), kept: sets.New[targetID](), whyUnread: whyUnread("ScaleGuards", err)}
 	for _, g := range guards {
-		for entry := range strings.SplitSeq(g.Spec.Held, "/") {
-			if key, _, isHeld := strings.Cut(entry, "="); isHeld {
-				c.guards.held.Insert(targetID{g.Namespace, workload.Key(key)})
-			} else if key, _, isKept := strings.Cut(entry, "@hpa:"); isKept {
-				c.guards.kept.Insert(targetID{g.Namespace, workload.Key(key)})
+		for entry := range g.Spec.Entries() {
+			switch id := (targetID{g.Namespace, workload.Key(entry.Workload)}); entry.Tag {
+			case v1alpha1.TagHeld:
+				c.guards.held.Insert(id)
+			case v1alpha1.TagHPA:
+				c.guards.kept.Insert(id)
 			}
 		}
 	}
