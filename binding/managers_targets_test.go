@@ -14,6 +14,7 @@ import (
 	"pgregory.net/rapid"
 	"sigs.k8s.io/yaml"
 
+	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/internal/expr"
 )
 
@@ -39,10 +40,10 @@ func object(t *testing.T, manifest string) *unstructured.Unstructured {
 
 func TestTheDeploymentsThatAManagerScales(t *testing.T) {
 	const scaledObject, wpa = "ScaledObject", "WatermarkPodAutoscaler"
-	web := []string{"web"}
+	web := []workload.Key{"web"}
 	for name, tc := range map[string]struct {
 		kind, spec string
-		want       []string
+		want       []workload.Key
 	}{
 		"a ScaledObject scales a Deployment unless it says otherwise": {scaledObject, "{scaleTargetRef: {name: web}}", web},
 		"a ScaledObject with empty strings is as one without them":    {scaledObject, "{scaleTargetRef: {name: web, kind: '', apiVersion: ''}}", web},
@@ -50,10 +51,10 @@ func TestTheDeploymentsThatAManagerScales(t *testing.T) {
 		"the version does not matter":                                 {scaledObject, "{scaleTargetRef: {name: web, kind: Deployment, apiVersion: apps/v1beta2}}", web},
 		"extensions is an old group of Deployments":                   {scaledObject, "{scaleTargetRef: {name: web, kind: Deployment, apiVersion: extensions/v1beta1}}", web},
 		"an empty group is an old group of Deployments":               {scaledObject, "{scaleTargetRef: {name: web, kind: Deployment, apiVersion: v1}}", web},
-		"a Deployment of another group is another kind":               {scaledObject, "{scaleTargetRef: {name: web, kind: Deployment, apiVersion: example.com/v1}}", []string{"Deployment.example.com:web"}},
-		"a group is compared as a whole":                              {scaledObject, "{scaleTargetRef: {name: web, kind: Deployment, apiVersion: my.apps/v1}}", []string{"Deployment.my.apps:web"}},
-		"a StatefulSet is no Deployment":                              {scaledObject, "{scaleTargetRef: {name: web, kind: StatefulSet}}", []string{"StatefulSet.apps:web"}},
-		"a kind may be in lower case":                                 {scaledObject, "{scaleTargetRef: {name: web, kind: deployment}}", []string{"web"}},
+		"a Deployment of another group is another kind":               {scaledObject, "{scaleTargetRef: {name: web, kind: Deployment, apiVersion: example.com/v1}}", []workload.Key{"Deployment.example.com:web"}},
+		"a group is compared as a whole":                              {scaledObject, "{scaleTargetRef: {name: web, kind: Deployment, apiVersion: my.apps/v1}}", []workload.Key{"Deployment.my.apps:web"}},
+		"a StatefulSet is no Deployment":                              {scaledObject, "{scaleTargetRef: {name: web, kind: StatefulSet}}", []workload.Key{"StatefulSet.apps:web"}},
+		"a kind may be in lower case":                                 {scaledObject, "{scaleTargetRef: {name: web, kind: deployment}}", []workload.Key{"web"}},
 		"a WatermarkPodAutoscaler of a Deployment":                    {wpa, "{scaleTargetRef: {name: web, kind: Deployment, apiVersion: apps/v1}}", web},
 		"a WatermarkPodAutoscaler without an apiVersion":              {wpa, "{scaleTargetRef: {name: web, kind: Deployment}}", web},
 		"a WatermarkPodAutoscaler that says it is no dry run":         {wpa, "{scaleTargetRef: {name: web, kind: Deployment}, dryRun: false}", web},
@@ -62,7 +63,7 @@ func TestTheDeploymentsThatAManagerScales(t *testing.T) {
 		"a DatadogPodAutoscaler that previews":                        {"DatadogPodAutoscaler", "{targetRef: {name: web, kind: Deployment}, applyPolicy: {mode: Preview}}", nil},
 		"a Rollout that scales its Deployment down":                   {"Rollout", "{workloadRef: {name: web, kind: Deployment, scaleDown: onsuccess}}", web},
 		"a Rollout that leaves its Deployment alone":                  {"Rollout", "{workloadRef: {name: web, kind: Deployment}}", nil},
-		"a WatermarkPodAutoscaler of a Rollout":                       {wpa, "{scaleTargetRef: {name: web, kind: Rollout, apiVersion: argoproj.io/v1alpha1}}", []string{"Rollout.argoproj.io:web"}},
+		"a WatermarkPodAutoscaler of a Rollout":                       {wpa, "{scaleTargetRef: {name: web, kind: Rollout, apiVersion: argoproj.io/v1alpha1}}", []workload.Key{"Rollout.argoproj.io:web"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got, err := workloadsOf(t.Context(), program(t, tc.kind), object(t, "spec: "+tc.spec))
@@ -77,7 +78,7 @@ func TestAPausedScaledObjectStillIsAManager(t *testing.T) {
 		obj := object(t, "metadata: {annotations: {"+annotation+"}}\nspec: {scaleTargetRef: {name: web}}")
 		got, err := workloadsOf(t.Context(), program(t, "ScaledObject"), obj)
 		require.NoError(t, err)
-		assert.Equal(t, []string{"web"}, got, annotation)
+		assert.Equal(t, []workload.Key{"web"}, got, annotation)
 	}
 }
 
@@ -94,7 +95,7 @@ func TestAManagerOfSeveralDeployments(t *testing.T) {
 		{group: apps, kind: Deployment, name: worker}, {kind: Deployment, name: web}, {group: apps, kind: StatefulSet, name: db},
 		{apiVersion: apps/v1, kind: Deployment, name: web}, {group: example.com, apiVersion: apps/v1, kind: Deployment, name: other}]}}`))
 	require.NoError(t, err)
-	assert.Equal(t, []string{"Deployment.example.com:other", "StatefulSet.apps:db", "web", "worker"}, got, "sorted, each once; a group counts before an apiVersion")
+	assert.Equal(t, []workload.Key{"Deployment.example.com:other", "StatefulSet.apps:db", "web", "worker"}, got, "sorted, each once; a group counts before an apiVersion")
 }
 
 func TestWhatAHostileObjectSaysIsLeftOut(t *testing.T) {
@@ -105,7 +106,7 @@ func TestWhatAHostileObjectSaysIsLeftOut(t *testing.T) {
 	for name, tc := range map[string]struct {
 		targets string
 		obj     map[string]any
-		want    []string
+		want    []workload.Key
 		message string
 	}{
 		"no spec":                         {"ScaledObject", map[string]any{}, nil, "no such key: spec"},
@@ -124,7 +125,7 @@ func TestWhatAHostileObjectSaysIsLeftOut(t *testing.T) {
 		"a target that is no map":         {"object.list", map[string]any{"list": []any{"web"}}, nil, "targets[0]: is a string, not a map"},
 		"one bad target among good ones": {"object.list", map[string]any{"list": []any{
 			map[string]any{"kind": "Deployment"}, map[string]any{"kind": "Deployment", "name": "web"}, int64(7),
-		}}, []string{"web"}, "targets[0]: has no kind or no name"},
+		}}, []workload.Key{"web"}, "targets[0]: has no kind or no name"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got, err := workloadsOf(t.Context(), program(t, tc.targets), &unstructured.Unstructured{Object: tc.obj})
@@ -163,7 +164,7 @@ func TestTargetsAreReadOneByOne(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		list := rapid.SliceOfN(target, 0, 20).Draw(rt, "targets")
 		got, err := workloadsOf(t.Context(), p, &unstructured.Unstructured{Object: map[string]any{"list": list}})
-		var want []string
+		var want []workload.Key
 		bad := false
 		for _, entry := range list {
 			m := entry.(map[string]any)
@@ -187,9 +188,9 @@ func TestTargetsAreReadOneByOne(t *testing.T) {
 			switch {
 			case !valid:
 			case kind == "Deployment" && slices.Contains([]string{"", "apps", "extensions"}, group):
-				want = append(want, name)
+				want = append(want, workload.Key(name))
 			default:
-				want = append(want, strings.TrimSuffix(kind+"."+group, ".")+":"+name)
+				want = append(want, workload.Key(strings.TrimSuffix(kind+"."+group, ".")+":"+name))
 			}
 		}
 		slices.Sort(want)
