@@ -17,6 +17,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"example.com/platform/autoscale-operator/api/v1alpha1"
 	"example.com/platform/autoscale-operator/test/env"
 	"example.com/platform/autoscale-operator/test/env/binaries"
 	"example.com/platform/autoscale-operator/test/env/script"
@@ -75,6 +76,8 @@ func (r *reader) awaitAdmission() {
 	err := r.Client.Get(r.Context(), client.ObjectKey{Name: r.namespace}, &corev1.Namespace{})
 	require.NoError(r, client.IgnoreNotFound(err))
 	if err == nil {
+		hasGuard := func() bool { return r.get(&v1alpha1.ScaleGuard{}, "guard") == nil }
+		eventually(r.cluster, true, hasGuard, "the operator has seen the example's autoscaler")
 		r.AwaitScaleGuards(r.T, r.namespace)
 	}
 }
