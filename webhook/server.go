@@ -20,12 +20,14 @@ type server struct {
 	ctrlwebhook.Server
 	port         int
 	configureTLS func(*tls.Config)
+	isDraining   func() bool
 	listening    atomic.Bool
 }
 
-// NewServer returns a webhook server that bounds the memory which unauthenticated clients can use.
-func NewServer(port int, configureTLS func(*tls.Config)) ctrlwebhook.Server {
-	return &server{Server: ctrlwebhook.NewServer(ctrlwebhook.Options{}), port: port, configureTLS: configureTLS}
+// NewServer returns a webhook server that bounds the memory which unauthenticated clients can use. isDraining
+// reports whether the replica is about to stop.
+func NewServer(port int, configureTLS func(*tls.Config), isDraining func() bool) ctrlwebhook.Server {
+	return &server{Server: ctrlwebhook.NewServer(ctrlwebhook.Options{}), port: port, configureTLS: configureTLS, isDraining: isDraining}
 }
 
 // Start serves until the context ends.
@@ -37,7 +39,16 @@ func (s *server) Start(ctx context.Context) error {
 		return err
 	}
 	s.listening.Store(true)
-	return (&manager.Server{Name: "webhooks", Listener: listener, Server: httplimit.NewServer(s.WebhookMux())}).Start(ctx)
+	return (&manager.Server{Name: "webhooks", Listener: listener, Server: httplimit.NewServer(s)}).Start(ctx)
+}
+
+// ServeHTTP ends each connection with its next response once the replica drains. The API server would otherwise keep
+// using it although the Service has other endpoints, and fail the request that it sends just as the server stops.
+func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	if s.isDraining() {
+		w.Header().Set("Connection", "close")
+	}
+	s.WebhookMux().ServeHTTP(w, r)
 }
 
 // StartedChecker fails until the port is open.

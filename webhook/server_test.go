@@ -10,6 +10,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -22,12 +23,17 @@ import (
 // startServer returns a function that opens a connection.
 func startServer(t *testing.T) func() net.Conn {
 	t.Helper()
+	return startDrainingServer(t, new(atomic.Bool))
+}
+
+func startDrainingServer(t *testing.T, draining *atomic.Bool) func() net.Conn {
+	t.Helper()
 	template := httptest.NewTLSServer(nil) // for a free port and a certificate
 	template.Close()
 	address := template.Listener.Addr().(*net.TCPAddr)
 	s := NewServer(address.Port, func(c *tls.Config) {
 		c.GetCertificate = func(*tls.ClientHelloInfo) (*tls.Certificate, error) { return &template.TLS.Certificates[0], nil }
-	})
+	}, draining.Load)
 	s.Register("/{secret}"+AutoScalerPath, authenticated(t, false))
 	stopped := make(chan error)
 	go func() { stopped <- s.Start(t.Context()) }()
@@ -85,4 +91,15 @@ func TestServerBoundsConnectionsWithoutLockingOutTheAPIServer(t *testing.T) {
 	requireClosed(t, oldest)
 	assert.Equal(t, http.StatusOK, post(t, apiServer, secretPath))
 	assert.Equal(t, http.StatusOK, post(t, dial(), secretPath))
+}
+
+func TestServerDrains(t *testing.T) {
+	t.Run("ends a connection after its next response", func(t *testing.T) {
+		var draining atomic.Bool
+		apiServer := startDrainingServer(t, &draining)()
+		require.Equal(t, http.StatusOK, post(t, apiServer, secretPath))
+		draining.Store(true)
+		assert.Equal(t, http.StatusOK, post(t, apiServer, secretPath))
+		requireClosed(t, apiServer)
+	})
 }

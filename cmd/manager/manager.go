@@ -127,7 +127,7 @@ func (p *operator) managerOptions(clientCA *x509.CertPool, leader *lease) ctrl.O
 		Cache:                               cached,
 		Metrics:                             metricsserver.Options{BindAddress: "0"}, // see addMetrics
 		HealthProbeBindAddress:              "0",                                     // see probes
-		WebhookServer:                       webhook.NewServer(o.webhookPort, p.webhookTLS(clientCA)),
+		WebhookServer:                       webhook.NewServer(o.webhookPort, p.webhookTLS(clientCA), p.probes.draining.Load),
 		LeaderElection:                      o.leaderElect,
 		LeaderElectionID:                    binding.FieldManager,
 		LeaderElectionResourceLockInterface: leader,

@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"github.com/go-logr/logr"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
@@ -20,9 +21,10 @@ type probes struct {
 	log    logr.Logger
 	checks []check
 
-	mu       sync.Mutex
-	draining bool
-	logged   string
+	draining atomic.Bool
+
+	mu     sync.Mutex
+	logged string
 }
 
 // check is one condition of readiness.
@@ -58,11 +60,7 @@ func (p *operator) addProbes(ctx context.Context) error {
 }
 
 // drain makes the replica not ready until it ends.
-func (p *probes) drain() {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.draining = true
-}
+func (p *probes) drain() { p.draining.Store(true) }
 
 // ServeHTTP serves /readyz and logs each change of it.
 func (p *probes) ServeHTTP(w http.ResponseWriter, _ *http.Request) {
@@ -89,9 +87,7 @@ func (p *probes) ServeHTTP(w http.ResponseWriter, _ *http.Request) {
 }
 
 func (p *probes) checkDraining() error {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if p.draining {
+	if p.draining.Load() {
 		return errors.New("this replica is shutting down")
 	}
 	return nil

@@ -20,8 +20,8 @@ import (
 	"example.com/platform/autoscale-operator/test/env/release"
 )
 
-// The API server and the operator learn of a webhook's new path at different times. The rollout is paused meanwhile,
-// so that the previous operator is the one that serves, as it does until a new pod is ready.
+// The API server and the operator learn of a webhook's new path at different times. The upgrade's rollout is
+// paused meanwhile, because a pod of 0.7.1 can drop a request when it stops. The rollback replaces the pod.
 func TestWebhookPaths(t *testing.T) {
 	const from = release.Latest
 	for _, version := range []binaries.Tool{binaries.Helm3, binaries.Helm4} {
@@ -36,6 +36,7 @@ func TestWebhookPaths(t *testing.T) {
 				output, err := p.kubectl("rollout", verb, "deployment/"+chart.Name, "--namespace="+chart.Namespace)
 				require.NoError(t, err, output)
 			}
+			p.kubelet.drains.Store(true)
 			const certificate = "--set=certificates.mode=generated"
 			run("install", from.Chart(t), "--create-namespace", "--set=image.tag="+string(from), certificate, p.endpoints("main"))
 			rollout("status")
@@ -47,8 +48,11 @@ func TestWebhookPaths(t *testing.T) {
 			rollout("resume")
 			rollout("status")
 
-			rollout("pause")
-			assert.Empty(t, p.refusalsDuring(autoScaler, func() { run("rollback") }), "in the rollback")
+			rollback := func() {
+				run("rollback")
+				rollout("status")
+			}
+			assert.Empty(t, p.refusalsDuring(autoScaler, rollback), "in the rollback")
 		})
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync/atomic"
 
 	appsv1 "k8s.io/api/apps/v1"
 	authenticationv1 "k8s.io/api/authentication/v1"
@@ -37,6 +38,8 @@ type kubelet struct {
 	dir    string
 	// hasControllers leaves the Deployment's status to Kubernetes.
 	hasControllers bool
+	// drains leaves new pods the chart's delay before they stop, which other tests need not wait for.
+	drains atomic.Bool
 
 	template corev1.PodTemplateSpec
 	pod      *process.Process
@@ -113,12 +116,15 @@ func (k *kubelet) replacePod(ctx context.Context, d *appsv1.Deployment) error {
 	if err := errors.Join(webhookErr, probeErr); err != nil {
 		return err
 	}
+	if !k.drains.Load() {
+		args = append(args, "--shutdown-delay=0s")
+	}
 	_, tag, _ := strings.Cut(spec.Containers[0].Image, ":")
 	probes := fmt.Sprintf("127.0.0.1:%d", probePort)
 	pod, err := process.Start(ctx, process.Spec{
 		Name: name, Path: k.images[tag], Dir: k.dir, Env: []string{"POD_NAME=" + name, "POD_UID=" + string(d.UID)},
 		Args: append(args, "--kubeconfig="+kubeconfig, fmt.Sprintf("--webhook-port=%d", webhookPort),
-			"--health-probe-bind-address="+probes, "--metrics-bind-address=0", "--shutdown-delay=0s"),
+			"--health-probe-bind-address="+probes, "--metrics-bind-address=0"),
 		Ready: process.HTTPProbe(http.DefaultClient, "http://"+probes+"/readyz"), ReadyTimeout: waitTimeout,
 	})
 	if err != nil {

@@ -50,6 +50,7 @@ type platform struct {
 	client  client.WithWatch
 	metrics *fixture.MetricServer
 	tools   binaries.Set
+	kubelet *kubelet
 }
 
 // newPlatform starts a cluster that can run the checkout's operator and the given ones, by image tag.
@@ -85,6 +86,7 @@ func newPlatformWithNodes(t *testing.T, released map[string]string, nodes *clust
 }
 
 func (p *platform) startKubelet(k *kubelet) {
+	p.kubelet = k
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
