@@ -94,7 +94,11 @@ func (v *MetricProfileValidator) validate(p *v1alpha1.MetricProfile) field.Error
 		errs = append(errs, spec.UnscopedQueries(p)...)
 	}
 	if len(v.Namespaces) == 0 && p.DecodeError == "" && !slices.Contains(v.Endpoints, p.Spec.Endpoint) {
-		errs = append(errs, field.NotSupported(field.NewPath("spec", "endpoint"), p.Spec.Endpoint, v.Endpoints))
+		unknown := field.NotSupported(field.NewPath("spec", "endpoint"), p.Spec.Endpoint, v.Endpoints)
+		if len(v.Endpoints) == 0 {
+			unknown.Detail = "the operator has no endpoints; add this one to the chart's config.endpoints"
+		}
+		errs = append(errs, unknown)
 	}
 	return errs
 }

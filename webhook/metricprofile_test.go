@@ -182,3 +182,10 @@ func TestUsersThatCannotBeLookedUpStopNoUpdateOfAProfile(t *testing.T) {
 	require.NoError(t, err)
 	assert.Empty(t, warnings)
 }
+
+func TestProfileEndpoint(t *testing.T) {
+	t.Run("names the value to set if the operator has none", func(t *testing.T) {
+		_, err := (&MetricProfileValidator{}).ValidateCreate(t.Context(), builders.MakeMetricProfile("load").Obj())
+		assert.ErrorContains(t, err, `spec.endpoint: Unsupported value: "main": the operator has no endpoints; add this one to the chart's config.endpoints`)
+	})
+}

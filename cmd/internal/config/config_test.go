@@ -108,8 +108,8 @@ func TestLoad(t *testing.T) {
 func TestAMistakeIsNamedWithItsPlace(t *testing.T) {
 	for name, tc := range map[string]struct{ content, want string }{
 		"no YAML":                   {"endpoints: [", "line 1: did not find expected node content"},
-		"an unknown field":          {anEndpoint + "limits: {maxReplica: 5}", "line 2: field maxReplica not found"},
-		"two of them":               {anEndpoint + "limit: 1\nrule: []", "line 2: field limit not found; line 3: field rule not found"},
+		"an unknown field":          {anEndpoint + "limits: {maxReplica: 5}", "line 2: unknown field \"maxReplica\", which you have to rename or remove"},
+		"two of them":               {anEndpoint + "limit: 1\nrule: []", "line 2: unknown field \"limit\", which you have to rename or remove; line 3: unknown field \"rule\", which you have to rename or remove"},
 		"a field twice":             {anEndpoint + "managers: [{group: a, group: b}]", "line 2: field group already set"},
 		"another type":              {anEndpoint + "managers: {group: example.com}", "managers: must be a list"},
 		"a word for a number":       {"limits: {maxReplicas: many}", "limits.maxReplicas: must be a whole number"},

@@ -64,10 +64,14 @@ func Decode[T any](text []byte, into *T) error {
 }
 
 // goTypes are the parts of an error of the YAML package that name types of this program.
-var goTypes = regexp.MustCompile(`(not found|already set) in (type|map|struct) \S+|^yaml: (unmarshal errors:)?\s*`)
+var goTypes = regexp.MustCompile(`(already set) in (type|map|struct) \S+|^yaml: (unmarshal errors:)?\s*`)
+
+// unknownField is the YAML package's error for one, which reads as if a field were missing.
+var unknownField = regexp.MustCompile(`field (.+) not found in type \S+`)
 
 func withoutTypes(err error) error {
-	text := goTypes.ReplaceAllString(err.Error(), "$1")
+	text := unknownField.ReplaceAllString(err.Error(), `unknown field "$1", which you have to rename or remove`)
+	text = goTypes.ReplaceAllString(text, "$1")
 	return errors.New(strings.Join(strings.Fields(strings.ReplaceAll(text, "\n", ";")), " "))
 }
 

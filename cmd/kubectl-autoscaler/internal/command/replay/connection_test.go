@@ -67,7 +67,7 @@ func TestPrometheusConnection(t *testing.T) {
 		"names the flag for a token in a header":                   {secured.URL, []string{"--prometheus-header=authorization: Bearer hunter2"}, "pass a token with --prometheus-token-file"},
 		"says that the URL must not end in the API's path":         {secured.URL + "/api/v1/", []string{ca, token}, "remove /api/v1"},
 		"rejects a header without a value":                         {secured.URL, []string{"--prometheus-header=hunter2"}, "a name, a colon and a value"},
-		"rejects an unknown setting":                               {secured.URL, []string{settings("token: x")}, "field token not found\n"},
+		"rejects an unknown setting":                               {secured.URL, []string{settings("token: x")}, "unknown field \"token\", which you have to rename or remove\n"},
 		"names a setting of the wrong type":                        {secured.URL, []string{settings("tls_config: {insecure_skip_verify: always}")}, "tls_config.insecure_skip_verify: must be true or false"},
 		"rejects two files of settings":                            {secured.URL, []string{ca, settings("{}"), endpoint}, "takes only one file"},
 		"rejects large settings":                                   {secured.URL, []string{settings(large)}, "larger than 3 MiB"},

@@ -111,7 +111,7 @@ func TestExitCodes(t *testing.T) {
 		"an argument that does not exist":   {[]string{"web.yaml"}, cli.ExitError, `"web.yaml": no such file or folder`},
 		"a format that does not exist":      {[]string{"-f", ".", "-o", "xml"}, cli.ExitError, `--output "xml" is not supported; use one of github, json, sarif, text`},
 		"a flag that does not exist":        {[]string{"--fast"}, cli.ExitError, "--fast"},
-		"a configuration with a mistake":    {[]string{"-f", ".", "--config", "operator.txt"}, cli.ExitError, "operator.txt: line 1: field limit not found"},
+		"a configuration with a mistake":    {[]string{"-f", ".", "--config", "operator.txt"}, cli.ExitError, "operator.txt: line 1: unknown field \"limit\", which you have to rename or remove"},
 		"a configuration that is not there": {[]string{"-f", ".", "--config", "none"}, cli.ExitError, "no such file"},
 		"a cluster that is not there":       {[]string{"-f", `"a,b.yaml"`, "--server"}, cli.ExitError, "load kubeconfig"},
 	} {
