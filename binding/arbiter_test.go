@@ -79,7 +79,7 @@ func TestClaim(t *testing.T) {
 			require.NoError(t, f.Check(t.Context(), f.claimant))
 			require.NoError(t, f.claim())
 			assert.Equal(t, f.claimant.UID, f.stored().Spec.OwnerUID)
-			assert.EqualValues(t, f.claimant.Target, keyOf(f.stored()))
+			assert.Equal(t, f.claimant.Target, keyOf(f.stored()))
 			assert.Equal(t, tc.epoch, f.stored().Spec.Epoch)
 			assert.Equal(t, tc.history, f.history())
 		})

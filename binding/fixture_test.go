@@ -10,7 +10,6 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 
 	"example.com/platform/autoscale-operator/api/v1alpha1"
-	"example.com/platform/autoscale-operator/binding/workload"
 	"example.com/platform/autoscale-operator/test/env/builders"
 	"example.com/platform/autoscale-operator/test/env/fakeapi"
 )
@@ -107,7 +106,7 @@ func namesCollide(f *fixture) {
 }
 
 func (f *fixture) stored() *v1alpha1.ScaleBinding {
-	b := &v1alpha1.ScaleBinding{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: workload.Key(f.claimant.Target).BindingName()}}
+	b := &v1alpha1.ScaleBinding{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: f.claimant.Target.BindingName()}}
 	require.True(f.t, f.Read(b))
 	return b
 }

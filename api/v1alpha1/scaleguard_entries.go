@@ -18,10 +18,10 @@ const (
 	TagHPA GuardTag = "@hpa:"
 	// TagIdle keeps an update from changing the count of 0.
 	TagIdle GuardTag = "@idle"
-	// TagIgnoreZero and TagWoken keep the count when an update sets it to 0. So does TagIdle, because the entries
-	// change only after a wake.
+	// TagIgnoreZero keeps the count when an update sets it to 0.
 	TagIgnoreZero GuardTag = "@ignoreZero"
-	TagWoken      GuardTag = "@woken"
+	// TagWoken does the same after a wake. So does TagIdle, because the entries change only after that.
+	TagWoken GuardTag = "@woken"
 	// TagOpen causes a warning for an update that changes the count.
 	TagOpen GuardTag = "@open"
 	// TagKeep does the same, and also keeps an update from lowering the count, except to 0.
