@@ -41,6 +41,8 @@ func (o *Owner) leave(ctx context.Context, b *v1alpha1.ScaleBinding, a *v1alpha1
 		return 0, o.Arbiter.Release(ctx, b, zero)
 	case zero.WakeReplicas == 0:
 		return 0, o.leaveAtZero(ctx, b, zero)
+	case deleted && o.isDeployedAtZero(ctx, b):
+		zero.WakeReplicas = 1 // not the count of an earlier deploy, which the flags may still have
 	}
 	return o.leaveWoken(ctx, b, zero)
 }
@@ -97,6 +99,12 @@ func (o *Owner) leaveAtZero(ctx context.Context, b *v1alpha1.ScaleBinding, zero 
 			"stays at 0, because AutoScaler %s was paused or given another target while it was idle; an HPA does not start it, but kubectl scale does", owner)
 	}
 	return nil
+}
+
+// isDeployedAtZero reports whether a manifest certainly asks for the workload's 0, and no other replica manager takes over.
+func (o *Owner) isDeployedAtZero(ctx context.Context, b *v1alpha1.ScaleBinding) bool {
+	w, _ := WorkloadOf(ctx, o.Arbiter.Live, o.Kinds, b)
+	return w != nil && count.DeployedZero(w) && !count.MayHaveCopiedZero(w) && o.Arbiter.Managers.FindLive(ctx, b.Namespace, w.Key()) == nil
 }
 
 // isStopped reports whether a person has stopped a binding's workload, which its owner may not have seen.

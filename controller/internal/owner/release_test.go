@@ -77,7 +77,7 @@ func TestReleaseStale(t *testing.T) {
 		"wakes it for a dry run whatever Helm says":       {[]change{idle, dryRun, helm}, "2 Free woken", events.Woken},
 		"wakes it if a namesake has another target":       {[]change{idle, recreated, retargeted}, "2 Free woken", events.Woken},
 		"wakes it if a deploy's 0 may be a copy":          {[]change{idle, deleted, deployedBy("argocd-controller")}, "2 Free woken", events.Woken},
-		"wakes it even if its manifest says 0":            {[]change{idle, deleted, helm}, "2 Free woken", events.Woken},
+		"wakes it to only 1 if its manifest says 0":       {[]change{idle, deleted, helm}, "1 Free woken", events.Woken},
 		"wakes it if an HPA needs it to run":              {[]change{idle, deleted, helm, hasHPA}, "2 Free woken", events.Woken},
 		"wakes it if only another namespace has a waiter": {[]change{idle, deleted, waitsElsewhere}, "2 Free woken", events.Woken},
 		"wakes it at once under a new leader":             {[]change{idle, deleted, newLeader}, "2 Free woken", events.Woken},
