@@ -4,6 +4,8 @@ import (
 	"slices"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"example.com/platform/autoscale-operator/binding"
 	"example.com/platform/autoscale-operator/binding/workload"
 )
@@ -34,6 +36,14 @@ func DeployedZero(w *workload.Workload) bool {
 func MayHaveCopiedZero(w *workload.Workload) bool {
 	return DeployedZero(w) && !slices.ContainsFunc(w.FieldManagers(), func(name string) bool {
 		return slices.Contains(literalManagers, name)
+	})
+}
+
+// HelmAppliedZero reports whether an idle workload's manifest certainly has its 0. A client-side Helm also owns that 0
+// after the guard has kept it from setting another count. The workload must not come from a cache.
+func HelmAppliedZero(w *workload.Workload) bool {
+	return DeployedZero(w) && slices.ContainsFunc(w.Writers(), func(entry metav1.ManagedFieldsEntry) bool {
+		return slices.Contains(literalManagers, entry.Manager) && entry.Operation == metav1.ManagedFieldsOperationApply
 	})
 }
 

@@ -30,24 +30,24 @@ func TestAskedFor(t *testing.T) {
 	})
 }
 
-func TestZeroFlagsOfADeploy(t *testing.T) {
-	type verdict struct{ deployed, mayBeCopy bool }
+func TestZeroOfADeploy(t *testing.T) {
+	type verdict struct{ deployed, mayBeCopy, inManifest bool }
 	applied := func(manager string) []fact { return []fact{atZero, writtenAs(builders.AppliedBy(manager))} }
 	updated := func(manager string) []fact { return []fact{atZero, writtenAs(builders.UpdatedBy(manager))} }
 	cases[verdict]{
-		"Helm applies what the manifest says":    {applied("helm"), verdict{deployed: true}},
-		"so does Flux's Helm":                    {applied("helm-controller"), verdict{deployed: true}},
-		"so does a client-side Helm":             {updated("helm"), verdict{deployed: true}},
-		"kubectl patch sends no copy":            {updated("kubectl-patch"), verdict{deployed: true}},
-		"kubectl edit sends no copy":             {updated("kubectl-edit"), verdict{deployed: true}},
-		"Argo CD may send a copy":                {applied("argocd-controller"), verdict{deployed: true, mayBeCopy: true}},
-		"kubectl scale is no deploy":             {[]fact{atZero, byNobody}, verdict{}},
-		"a 0 that the guard has kept is not its": {[]fact{atZero, byHelm, heldBack8(0)}, verdict{}},
-		"a missing count is no 0":                {[]fact{atZero, byHelm, hasNoCount}, verdict{}},
-		"a running workload has none":            {[]fact{byHelm}, verdict{}},
+		"Helm applies what the manifest says":        {applied("helm"), verdict{deployed: true, inManifest: true}},
+		"so does Flux's Helm":                        {applied("helm-controller"), verdict{deployed: true, inManifest: true}},
+		"a client-side Helm may have been overruled": {updated("helm"), verdict{deployed: true}},
+		"kubectl patch sends no copy":                {updated("kubectl-patch"), verdict{deployed: true}},
+		"kubectl edit sends no copy":                 {updated("kubectl-edit"), verdict{deployed: true}},
+		"Argo CD may send a copy":                    {applied("argocd-controller"), verdict{deployed: true, mayBeCopy: true}},
+		"kubectl scale is no deploy":                 {[]fact{atZero, byNobody}, verdict{}},
+		"a 0 that the guard has kept is not its":     {[]fact{atZero, byHelm, heldBack8(0)}, verdict{}},
+		"a missing count is no 0":                    {[]fact{atZero, byHelm, hasNoCount}, verdict{}},
+		"a running workload has none":                {[]fact{byHelm}, verdict{}},
 	}.run(t, func(e *fixture) verdict {
 		w := e.Target.Object
-		return verdict{DeployedZero(w), MayHaveCopiedZero(w)}
+		return verdict{DeployedZero(w), MayHaveCopiedZero(w), HelmAppliedZero(w)}
 	})
 }
 

@@ -39,30 +39,38 @@ func (o *Owner) FinishDeploy(ctx context.Context, b *v1alpha1.ScaleBinding, rele
 		return 0, nil
 	}
 	defer o.Locks.Lock(client.ObjectKeyFromObject(b))()
-	err := errors.Join(o.undoStaleZero(ctx, b), o.applyAskedFor(ctx, b, released.Add(-guardLag)))
+	wait, err := o.undoStaleZero(ctx, b)
+	err = errors.Join(err, o.applyAskedFor(ctx, b, released.Add(-guardLag)))
 	if apierror.IsStale(err) {
 		return retry.Soon, nil
 	}
-	return 0, err
+	if err != nil {
+		return 0, err
+	}
+	return wait, nil
 }
 
 // undoStaleZero wakes a workload once more if a deploy tool may have undone the wake with a copy of the idle count.
-func (o *Owner) undoStaleZero(ctx context.Context, b *v1alpha1.ScaleBinding) error {
+// It returns a wait while that deploy may still come.
+func (o *Owner) undoStaleZero(ctx context.Context, b *v1alpha1.ScaleBinding) (time.Duration, error) {
 	if binding.ZeroFlagsOf(b, o.Clock.Now()).WokenAt.IsZero() {
-		return nil
+		return 0, nil
 	}
 	w, err := WorkloadOf(ctx, o.Arbiter.Live, o.Kinds, b)
 	if w == nil || err != nil {
-		return err
+		return 0, err
+	}
+	if w.Replicas > 0 && !w.SetByUpdate() && !b.Spec.Stopped {
+		return guardLag, nil
 	}
 	scaledToZero := o.Lowered.ScaledToZero(w)
 	if count.MayHaveCopiedZero(w) && !scaledToZero {
 		if _, err := o.wake(ctx, b, o.Lowered.Before(w)); err != nil {
-			return err
+			return 0, err
 		}
 	}
 	_, err = o.Arbiter.SetZeroFlags(ctx, b, binding.ZeroFlags{Stopped: b.Spec.Stopped && scaledToZero})
-	return err
+	return 0, err
 }
 
 // applyAskedFor gives a running workload the count that the guard has held back since a time. A lower count is

@@ -42,6 +42,7 @@ func TestFinishDeploy(t *testing.T) {
 		"respects a 0 that follows no wake":             {[]change{released, flaggedStop, atZero, flux}, "0 Free stopped"},
 		"respects a 0 that repeats kubectl scale's":     {[]change{released, justWoken, flaggedStop, watched, atZero, watched, flux}, "0 Free stopped"},
 		"records no stop that came after the release":   {[]change{released, justWoken, watched, atZero}, "0 Free"},
+		"stops waiting after a deploy with a count":     {[]change{released, justWoken, flux}, "5 Free"},
 		"does nothing without a workload":               {[]change{released, justWoken, noWorkload}, "Free woken"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -50,6 +51,13 @@ func TestFinishDeploy(t *testing.T) {
 			assert.Equal(t, tc.want, f.summary())
 		})
 	}
+	t.Run("waits for a copied 0 that comes late", func(t *testing.T) {
+		f := newFixture(t, released, justWoken, watched)
+		wait, err := f.FinishDeploy(t.Context(), f.binding, noon.Add(-5*time.Second))
+		require.NoError(t, err)
+		assert.Equal(t, 5*time.Second, wait)
+		assert.Equal(t, "5 Free woken", f.summary())
+	})
 	for age, tc := range map[time.Duration]struct {
 		wait time.Duration
 		want string

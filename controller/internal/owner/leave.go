@@ -104,7 +104,7 @@ func (o *Owner) leaveAtZero(ctx context.Context, b *v1alpha1.ScaleBinding, zero 
 // isDeployedAtZero reports whether a manifest certainly asks for the workload's 0, and no other replica manager takes over.
 func (o *Owner) isDeployedAtZero(ctx context.Context, b *v1alpha1.ScaleBinding) bool {
 	w, _ := WorkloadOf(ctx, o.Arbiter.Live, o.Kinds, b)
-	return w != nil && count.DeployedZero(w) && !count.MayHaveCopiedZero(w) && o.Arbiter.Managers.FindLive(ctx, b.Namespace, w.Key()) == nil
+	return w != nil && count.HelmAppliedZero(w) && o.Arbiter.Managers.FindLive(ctx, b.Namespace, w.Key()) == nil
 }
 
 // isStopped reports whether a person has stopped a binding's workload, which its owner may not have seen.

@@ -53,7 +53,7 @@ func (o *Owner) wake(ctx context.Context, b *v1alpha1.ScaleBinding, awake int32)
 	}
 	note := fmt.Sprintf("scaled from 0 to %d, because it was idle and %s no longer scales it", replicas, owner)
 	if count.DeployedZero(w) {
-		note += "; the 0 of the last deploy may not have been meant as a stop, so to stop it, deploy again or use kubectl scale"
+		note += "; the 0 of the last deploy may not have been meant as a stop, so to stop it, use kubectl scale, or deploy again after a minute"
 	}
 	events.Record(o.Events, w.Object, events.Event{Type: corev1.EventTypeNormal, Reason: events.Woken, Action: events.ActionScale, Note: note})
 	return replicas, nil

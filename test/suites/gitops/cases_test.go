@@ -183,6 +183,8 @@ func copiedZeroWithoutAutoScaler(s *service) {
 
 	assert.Contains(s, []int32{minActive, lower}, s.settle(minActive, lower))
 	s.assertTold(eventWoken)
+	// On a new cluster, the garbage collector that finishes Argo CD's prune may not know the kind yet.
+	s.await("the AutoScaler is pruned", func() bool { return len(s.autoScalers()) == 0 })
 	assert.Empty(s, s.heal())
 }
 

@@ -37,10 +37,12 @@ func (h *harness) finishDeploy() {
 	result, err := r.Reconcile(h.Context(), request)
 	require.NoError(h, err)
 	require.Positive(h, result.RequeueAfter)
-	h.advance(result.RequeueAfter)
-	result, err = r.Reconcile(h.Context(), request)
-	require.NoError(h, err)
-	require.Zero(h, result.RequeueAfter)
+	for end := h.clock.Now().Add(70 * time.Second); result.RequeueAfter > 0; {
+		h.advance(result.RequeueAfter)
+		require.True(h, h.clock.Now().Before(end), "it stops looking after a minute")
+		result, err = r.Reconcile(h.Context(), request)
+		require.NoError(h, err)
+	}
 }
 
 // setClockToNow aligns the operator's clock with the API server's, which dates the guard's records.
@@ -141,7 +143,6 @@ func TestADeployOfZeroThatRemovesAnIdleAutoScaler(t *testing.T) {
 			h.mustApply(0, asHelm...)
 			h.create(builders.HPA(h.namespace, "web", "web"))
 		},
-		"Helm has applied the 0": func(h *harness) { h.mustApply(0, asHelm...) },
 	} {
 		t.Run("wakes the workload and says so if "+name, func(t *testing.T) {
 			h := idlePair(t)
@@ -151,6 +152,27 @@ func TestADeployOfZeroThatRemovesAnIdleAutoScaler(t *testing.T) {
 			assert.Contains(t, strings.Join(h.events.take("Woken"), "\n"), "the 0 of the last deploy may not have been meant as a stop")
 		})
 	}
+	t.Run("wakes the workload to only one replica if Helm has applied the 0", func(t *testing.T) {
+		h := idlePair(t)
+		h.mustApply(0, asHelm...)
+		h.remove("web")
+		assert.Equal(t, int32(1), h.replicas())
+		assert.Contains(t, strings.Join(h.events.take("Woken"), "\n"), "the 0 of the last deploy may not have been meant as a stop")
+	})
+	t.Run("wakes the workload again if a copy of the 0 comes long after the deletion", func(t *testing.T) {
+		h := idlePair(t)
+		h.remove("web")
+		h.advance(10 * time.Second)
+		result, err := h.reconciler.Retention().Reconcile(t.Context(), ctrl.Request{NamespacedName: h.key("web")})
+		require.NoError(t, err)
+		require.Positive(t, result.RequeueAfter)
+
+		h.mustApply(0, asArgoCD...)
+		h.advance(result.RequeueAfter)
+		_, err = h.reconciler.Retention().Reconcile(t.Context(), ctrl.Request{NamespacedName: h.key("web")})
+		require.NoError(t, err)
+		assert.Positive(t, h.replicas())
+	})
 	t.Run("wakes the workload again, once, if a copy of the 0 follows the deletion", func(t *testing.T) {
 		h := idlePair(t)
 		h.remove("web")
