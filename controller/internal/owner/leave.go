@@ -40,8 +40,11 @@ func (o *Owner) leave(ctx context.Context, b *v1alpha1.ScaleBinding, a *v1alpha1
 	case successor != nil:
 		return 0, o.Arbiter.Release(ctx, b, zero)
 	case zero.WakeReplicas == 0:
-		return 0, o.leaveAtZero(ctx, b, zero)
+		return 0, o.leaveAtZero(ctx, b, zero, "AutoScaler "+b.Spec.OwnerRef.Name+" was paused or given another target while it was idle")
 	case deleted && o.isDeployedAtZero(ctx, b):
+		if !zero.IgnoreManifestZero { // with a minimum above 0, a deploy's 0 is a stop
+			return 0, o.leaveAtZero(ctx, b, zero, "its manifest asks for 0 replicas and AutoScaler "+b.Spec.OwnerRef.Name+" was deleted")
+		}
 		zero.WakeReplicas = 1 // not the count of an earlier deploy, which the flags may still have
 	}
 	return o.leaveWoken(ctx, b, zero)
@@ -89,14 +92,13 @@ func (o *Owner) leaveWoken(ctx context.Context, b *v1alpha1.ScaleBinding, zero b
 
 // leaveAtZero frees the binding of an idle workload that is owed no wake. Nothing reports on that workload any more,
 // so it gets an event.
-func (o *Owner) leaveAtZero(ctx context.Context, b *v1alpha1.ScaleBinding, zero binding.ZeroFlags) error {
-	owner := b.Spec.OwnerRef.Name
+func (o *Owner) leaveAtZero(ctx context.Context, b *v1alpha1.ScaleBinding, zero binding.ZeroFlags, cause string) error {
 	if err := o.Arbiter.Release(ctx, b, zero); err != nil {
 		return err
 	}
 	if w, _ := WorkloadOf(ctx, o.Workloads, o.Kinds, b); w != nil && w.HasReplicas && w.Replicas == 0 {
 		o.Events.Eventf(w.Object, nil, corev1.EventTypeWarning, events.LeftAtZero, events.ActionScale,
-			"stays at 0, because AutoScaler %s was paused or given another target while it was idle; an HPA does not start it, but kubectl scale does", owner)
+			"stays at 0, because %s; an HPA does not start it, but kubectl scale does", cause)
 	}
 	return nil
 }

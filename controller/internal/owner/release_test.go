@@ -40,6 +40,7 @@ func TestReleaseStale(t *testing.T) {
 	expired := func(f *fixture) { pending(f); f.binding.Spec.ClaimedAt = ago(time.Hour) }
 	damaged := func(f *fixture) { f.binding.Spec.Epoch = v1alpha1.MaxEpoch }
 	waitsElsewhere := func(f *fixture) { a := older(); a.Namespace = "other"; f.Put(a) }
+	ignoresZero := func(f *fixture) { f.binding.Spec.IgnoreManifestZero = true }
 	recent, helm := heldBack(8, 5*time.Minute), deployedBy("helm")
 	for name, tc := range map[string]struct {
 		given       []change
@@ -77,7 +78,8 @@ func TestReleaseStale(t *testing.T) {
 		"wakes it for a dry run whatever Helm says":       {[]change{idle, dryRun, helm}, "2 Free woken", events.Woken},
 		"wakes it if a namesake has another target":       {[]change{idle, recreated, retargeted}, "2 Free woken", events.Woken},
 		"wakes it if a deploy's 0 may be a copy":          {[]change{idle, deleted, deployedBy("argocd-controller")}, "2 Free woken", events.Woken},
-		"wakes it to only 1 if its manifest says 0":       {[]change{idle, deleted, helm}, "1 Free woken", events.Woken},
+		"wakes it to only 1 if its manifest says 0":       {[]change{idle, deleted, helm, ignoresZero}, "1 Free woken", events.Woken},
+		"does not wake it then if its minimum is above 0": {[]change{idle, deleted, helm}, "0 Free idle wake=2", events.LeftAtZero},
 		"wakes it if an HPA needs it to run":              {[]change{idle, deleted, helm, hasHPA}, "2 Free woken", events.Woken},
 		"wakes it if only another namespace has a waiter": {[]change{idle, deleted, waitsElsewhere}, "2 Free woken", events.Woken},
 		"wakes it at once under a new leader":             {[]change{idle, deleted, newLeader}, "2 Free woken", events.Woken},
