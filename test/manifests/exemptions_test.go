@@ -22,6 +22,7 @@ var exemptions = map[string][]string{
 		"it has no target, so it asks for no replicas",
 		"the number of pods in the average is not known",
 	},
+	"only from an operator without endpoints, and the suite's has one": {"the operator has no endpoints"},
 	"an error in the operator's config.targetKinds": {
 		"must be a group and a version, for example apps/v1",
 		"must be a kind as in a manifest",
