@@ -285,9 +285,9 @@ func (s *service) observe(ctx context.Context, now instant, pods []*corev1.Pod) 
 	s.record(func(h *history) {
 		m.image = "web:0"
 		if s.kind.rolls() {
-			m.image, m.defect, m.asked = fmt.Sprint("web:", s.deployed.image), s.deployed.defect, s.deployed.replicas
+			m.image, m.defect = fmt.Sprint("web:", s.deployed.image), s.deployed.defect
 		}
-		m.count, m.askedMax = h.count(), s.deployed.bounds.high
+		m.count, m.asked, m.askedMax = h.count(), s.deployed.replicas, s.deployed.bounds.high
 		m.alerts = s.alerts
 		m.acting, s.acted = s.acting || s.acted, false
 		h.moments = append(h.moments, m)
